@@ -1,5 +1,6 @@
 "use client";
 import { Fragment, useEffect, useRef, useState } from "react";
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { copySelectedLines } from "./copy-selected-lines.ts";
 import { toCopiedText } from "./display-text.ts";
@@ -43,7 +44,7 @@ export function TextDiffViewer({ hunks, view, label, contextLines }: Props) {
     contextLines === undefined
       ? hunks
       : hunks.flatMap((hunk) => foldUnchangedLines(hunk, contextLines, unfolded));
-  const beyondLimit = folded.reduce((sum, hunk) => sum + hunk.lines.length, 0) - limit;
+  const beyondLimit = sumBy(folded, (hunk) => hunk.lines.length) - limit;
   const visibleHunks = limitHunkLines(folded, limit);
   useEffect(() => scrollToFirstChange(frame.current), []);
   function showMore(count: number): void {

@@ -1,5 +1,6 @@
 import { formatDestinationLocation, toConfigFormFields } from "#core/engine/storage/contract.ts";
 import { toRestoreLocation } from "#core/engine/storage/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { Destination, DestinationHoldReason } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
@@ -63,7 +64,10 @@ export function createDestinationView(deps: {
     const lostText =
       config === null ? lostConfigText : drivers.decryptKeys(record)?.areLost ? lostKeysText : null;
     const countCopies = (...states: CopyState[]) =>
-      counts.filter(({ state }) => states.includes(state)).reduce((sum, group) => sum + group._count, 0);
+      sumField(
+        counts.filter(({ state }) => states.includes(state)),
+        "_count",
+      );
     const good = counts.find(({ state }) => state === "good");
     const [sharedLoss, mount] = await Promise.all([
       detectSharedLoss(record),

@@ -1,6 +1,7 @@
 import type { z } from "zod";
 import type { KeptSnapshot, SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
 import { newRetentionId } from "#core/kernel/ids.ts";
 import { isAlreadySaved } from "#core/kernel/operations/already-saved.ts";
@@ -307,8 +308,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   };
 }
 
-export const sumKeptBytes = (rows: readonly KeptSnapshot[]): number =>
-  rows.reduce((sum, { archiveBytes }) => sum + archiveBytes, 0);
+export const sumKeptBytes = (rows: readonly KeptSnapshot[]): number => sumField(rows, "archiveBytes");
 
 /** The other holds usually end within minutes. */
 const isLastingHold = (hold: RetentionHold): boolean => hold !== "copy" && hold !== "failure";

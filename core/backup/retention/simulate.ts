@@ -1,3 +1,4 @@
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { type CronSchedule, listRunsOfPastYear } from "#core/kernel/time/cron.ts";
 import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { createTimeZoneConverter } from "#core/kernel/time/time-zone.ts";
@@ -47,7 +48,7 @@ export function simulateRetentionYear(
     })
     .filter((snapshot) => snapshot !== null);
   return {
-    runs: groups.reduce((sum, { runs }) => sum + runs, 0),
+    runs: sumField(groups, "runs"),
     keptRuns: groups.reduce((sum, { otherKeptRuns }) => sum + otherKeptRuns, keptSnapshots.length),
     kept: keptSnapshots,
   };

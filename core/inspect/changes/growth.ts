@@ -1,6 +1,7 @@
 import type { ContentsIndex, IndexedKeyName, KvTotals } from "#core/engine/archive/contents-index/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { listChildFolders } from "./folders.ts";
 import { detectSteadyGrowth, type SizeChange } from "./growth-rule.ts";
@@ -56,9 +57,7 @@ async function findLargestTypeAndFolder(index: ContentsIndex): Promise<LargestRe
   const [largest] = index.kinds();
   if (largest === undefined) return null;
   const { kind, count, bytes } = largest;
-  const percent = Math.round(
-    (100 * bytes) / index.kinds().reduce((sum, kindTotals) => sum + kindTotals.bytes, 0),
-  );
+  const percent = Math.round((100 * bytes) / sumField(index.kinds(), "bytes"));
   if (kind !== "kv") return { kind, count, percent, folder: null };
   // The index only knows the values' bytes by folder, so each key gets an equal share of the rest.
   const bytesPerKey = (bytes - (await index.kv.readTotals("")).valueBytes) / count;

@@ -1,6 +1,7 @@
 // Texts and lists, without zod, because the browser imports this file.
 
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { formatAndList } from "#core/kernel/text/format-text.ts";
 import { recordNouns } from "#core/kernel/text/record-nouns.ts";
 
@@ -39,7 +40,7 @@ export function formatLossCounts(parts: readonly { kind: LossKind; count: number
   const phrases = lossKinds
     .map((kind) => ({
       kind,
-      count: parts.reduce((sum, part) => sum + (part.kind === kind ? part.count : 0), 0),
+      count: sumBy(parts, (part) => (part.kind === kind ? part.count : 0)),
     }))
     .filter(({ count }) => count !== 0)
     .map(({ kind, count }) => `${count.toLocaleString("en-US")} ${recordNouns[kind][count === 1 ? 0 : 1]}`);
@@ -56,7 +57,7 @@ export const selectAbsentParts = <Part extends LossPart>(parts: readonly Part[])
   parts.filter(({ existsAgain }) => existsAgain === undefined);
 
 export const countExistingKeys = (parts: readonly LossPart[], state: ExistingKeyState): number =>
-  parts.reduce((sum, { existsAgain, count }) => sum + (existsAgain === state ? count : 0), 0);
+  sumBy(parts, ({ existsAgain, count }) => (existsAgain === state ? count : 0));
 
 /** The folders with the keys of a loss, the largest first. Empty if one of its parts is in no folder. */
 export function listLossFolders(parts: readonly { place: { text: string } | null }[]): string[] {

@@ -1,4 +1,5 @@
 import { findLastSnapshotsWithKeys, type MissingKeySearch } from "#core/engine/archive/changes/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { createAnswerCache } from "./answer-cache.ts";
 import type { StillMissingKeys } from "./contract.ts";
@@ -32,7 +33,7 @@ export function createStillMissingKeyFinder(deps: IndexAccess) {
         ...keyPath,
         last: { ...toGoodSnapshotMoment(source), raftIndex: lastIndex },
       })),
-      keys: lastHolders.keyPaths.reduce((sum, { keys }) => sum + keys, 0),
+      keys: sumField(lastHolders.keyPaths, "keys"),
       from: toGoodSnapshotMoment(latest),
       isWhole: lastHolders.isWhole && snapshots.isWhole && lastHolders.keyPaths.length <= pathsMax,
     };

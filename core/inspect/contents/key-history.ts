@@ -7,6 +7,7 @@ import {
   toPrefixRange,
   toSingleKeyRange,
 } from "#core/engine/archive/contents-index/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import type { HistoryStep, KeyHistory } from "./contract.ts";
 import {
   type FolderState,
@@ -181,7 +182,7 @@ type Measure = {
 const measureKey = ({ keys, values }: KeyState): Measure => ({
   values,
   keys: keys.length,
-  valueBytes: keys.reduce((sum, { valueBytes }) => sum + valueBytes, 0),
+  valueBytes: sumField(keys, "valueBytes"),
   modifyIndex: keys.length === 1 ? (keys[0]?.modifyIndex ?? null) : null,
   // A rebuilt datacenter can use the same indexes for another value.
   isSame: keys

@@ -1,3 +1,4 @@
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { compareBySeverity, type Severity } from "./names.ts";
 
@@ -98,7 +99,7 @@ export function formatMessageLines(
     .filter((line) => line !== "")
     .map((line) => truncateMessageLine(line));
   const formatMoreLine = (count: number) => `and ${count} more: ${link}`;
-  const total = alertLines.reduce((sum, line) => sum + measureBytes(line), 0);
+  const total = sumBy(alertLines, (line) => measureBytes(line));
   if (total <= bytesMax) return alertLines;
   const fitting: string[] = [];
   let left = bytesMax - measureBytes(formatMoreLine(alertLines.length));

@@ -1,3 +1,4 @@
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { formatAndList, formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { type ExceptionKind, exceptionKinds } from "./names.ts";
@@ -142,7 +143,7 @@ export function judgeReportPeriod(figures: Figures): Pick<EvidenceReport, "verdi
       for (const { name, count } of rules[kind].find(figures))
         if (count > 0) counts.set(name, (counts.get(name) ?? 0) + count);
       const where = [...counts].map(([name, count]) => ({ name, count })).sort((a, b) => b.count - a.count);
-      const total = where.reduce((sum, { count }) => sum + count, 0);
+      const total = sumField(where, "count");
       return total === 0 ? null : { kind, text: rules[kind].text(total, figures), where };
     })
     .filter((exception) => exception !== null);

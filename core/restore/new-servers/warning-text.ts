@@ -1,3 +1,4 @@
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { DatacenterBoundAcl } from "./archived.ts";
 import { oldIdsText } from "./names.ts";
@@ -44,7 +45,7 @@ export function createDatacenterNameWarning(
   });
   const affected = groups.filter(({ names }) => names.length > 0);
   if (affected.length === 0) return null;
-  const count = affected.reduce((sum, { names }) => sum + names.length, 0);
+  const count = sumBy(affected, ({ names }) => names.length);
   return {
     // Titles also go into errors and the target's audit log, whose readers may have no role in the source.
     title: `${formatCountWithNoun(count, "ACL record is", "ACL records are")} limited to another datacenter`,

@@ -8,6 +8,7 @@ import {
   type IdentityReport,
   readRestoreFacts,
 } from "#core/engine/archive/identity/index.ts";
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { ConsulBinary } from "./binary.ts";
@@ -232,10 +233,7 @@ const catalogKinds: ReadonlySet<string> = new Set([
 
 /** Expected differences prove nothing, so they are named separately. */
 function describeExpectedDifferences({ moved, migrated, kinds }: TempConsulReport): string[] {
-  const catalogRecords = kinds.reduce(
-    (sum, counts) => sum + (catalogKinds.has(counts.kind) ? counts.moved : 0),
-    0,
-  );
+  const catalogRecords = sumBy(kinds, (counts) => (catalogKinds.has(counts.kind) ? counts.moved : 0));
   const otherRecords = moved - catalogRecords;
   return [
     ...(migrated > 0 ? [`${formatCount(migrated)} migrated by Consul`] : []),

@@ -2,6 +2,7 @@ import { hash } from "node:crypto";
 import { z } from "zod";
 import type { SampledKey } from "#core/engine/archive/identity/index.ts";
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { DrillFailed, shortenToOneLine } from "./failure.ts";
 import type { TempConsulApi } from "./http.ts";
 
@@ -34,7 +35,7 @@ export async function countMatchingSampledKeys(
 }
 
 function sumSampleReads(parts: readonly SampleRead[]): SampleRead {
-  const sum = (pick: (part: SampleRead) => number) => parts.reduce((total, part) => total + pick(part), 0);
+  const sum = (pick: (part: SampleRead) => number) => sumBy(parts, (part) => pick(part));
   return { read: sum(({ read }) => read), equal: sum(({ equal }) => equal) };
 }
 

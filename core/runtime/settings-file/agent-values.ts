@@ -1,3 +1,4 @@
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { AppError } from "#core/kernel/errors.ts";
 
 export type JsonObject = Record<string, unknown>;
@@ -38,5 +39,5 @@ export function parseAgentMinutes(key: string, value: unknown): number {
   const parts = [...String(text).matchAll(/(\d+(?:\.\d+)?)(ms|us|ns|h|m|s)/g)];
   if (parts.length === 0 || parts.map(([matchedText]) => matchedText).join("") !== text)
     throw createInvalidValueError(key, `a duration such as "1h" or "30m", not ${JSON.stringify(value)}`);
-  return parts.reduce((sum, [, count, unit]) => sum + Number(count) * (unitMinutes[unit ?? ""] ?? 0), 0);
+  return sumBy(parts, ([, count, unit]) => Number(count) * (unitMinutes[unit ?? ""] ?? 0));
 }

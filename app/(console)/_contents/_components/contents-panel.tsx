@@ -10,6 +10,7 @@ import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatBytes, formatNumber, toMidSentenceCase } from "#app/_ui/text/format.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { ContentsSummary } from "#core/inspect/contents/contract.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { contentsSummaryQuery } from "../queries.ts";
 import css from "./contents.module.css";
@@ -32,8 +33,8 @@ export function ContentsPanel({ row, onOpen }: Props) {
   const summary = useQuery({ ...contentsSummaryQuery(row.id), enabled: explainNoArchive(row) === null }).data;
   const records = (summary?.types ?? row.records).toSorted((a, b) => b.bytes - a.bytes || b.count - a.count);
   if (records.length === 0) return null;
-  const count = records.reduce((sum, record) => sum + record.count, 0);
-  const bytes = records.reduce((sum, record) => sum + record.bytes, 0);
+  const count = sumField(records, "count");
+  const bytes = sumField(records, "bytes");
   const leading = leadingTypes.flatMap((name) => records.filter((record) => record.name === name));
   const others = records.filter((record) => !leading.includes(record));
   const renderTable = (label: string, lines: readonly Line[]) => (

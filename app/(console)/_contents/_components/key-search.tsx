@@ -6,6 +6,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
 import { toSubstringPattern } from "#core/inspect/contents/names.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
@@ -34,7 +35,7 @@ export function KeySearch({ id, pattern, isInsideNames, keys, selected, onSelect
   const { fetchNextPage, hasNextPage, isFetchingNextPage, isFetchNextPageError } = query;
   const pages = query.data?.pages ?? [];
   const entries = pages.flatMap((page) => page.rows);
-  const scanned = pages.reduce((sum, page) => sum + page.scanned, 0);
+  const scanned = sumField(pages, "scanned");
   const paused = pages.at(-1)?.ended === "budget" && hasNextPage;
   const loadNextPage = useCallback(() => {
     if (hasNextPage && !isFetchingNextPage && !isFetchNextPageError) void fetchNextPage();

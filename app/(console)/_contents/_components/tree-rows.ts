@@ -1,4 +1,5 @@
 import type { ChildrenPage, KeyChild, KeyEntry } from "#core/inspect/contents/contract.ts";
+import { sumBy } from "#core/kernel/collections/sum.ts";
 
 /** A loaded page of a folder's children. */
 export type PageState = { data: ChildrenPage | undefined; error: Error | null; retry: () => void };
@@ -36,9 +37,7 @@ function appendFolderRows(rows: TreeRow[], pages: Pages, open: ReadonlySet<strin
   const { prefix, level, parent } = folder;
   const folderPages = pages(prefix);
   const isWhole = folderPages.at(-1)?.data?.nextCursor === null;
-  const siblingCount = isWhole
-    ? folderPages.reduce((sum, page) => sum + (page.data?.rows.length ?? 0), 0)
-    : null;
+  const siblingCount = isWhole ? sumBy(folderPages, (page) => page.data?.rows.length ?? 0) : null;
   let index = 0;
   for (const page of folderPages) {
     if (page.data === undefined) {

@@ -2,6 +2,7 @@
 import { type ReactNode, useState } from "react";
 import { SearchField } from "#app/_ui/controls/search-field.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import css from "./reference.module.css";
 
@@ -19,7 +20,7 @@ export function EndpointSearch({ sections }: Props) {
       endpoints: endpoints.filter(({ words }) => searchWords.every((word) => words.includes(word))),
     }))
     .filter(({ endpoints }) => endpoints.length > 0);
-  const count = matchingSections.reduce((sum, { endpoints }) => sum + endpoints.length, 0);
+  const count = sumBy(matchingSections, ({ endpoints }) => endpoints.length);
   return (
     <>
       <div className="row wrap">

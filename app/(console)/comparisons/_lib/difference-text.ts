@@ -2,6 +2,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
+import { sumBy, sumField } from "#core/kernel/collections/sum.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type {
   DifferenceGroup,
@@ -53,13 +54,13 @@ export const describeDifferenceRow = ({ change, byConsul }: OutlineRow, folder: 
 /** `3 deleted, 260 changed` */
 export const formatFolderChangeCounts = (parts: readonly OutlineFolder[]): string =>
   (["removed", "changed", "added", "touched"] as const)
-    .map((change) => ({ change, count: parts.reduce((sum, { changes }) => sum + changes[change], 0) }))
+    .map((change) => ({ change, count: sumBy(parts, ({ changes }) => changes[change]) }))
     .filter(({ count }) => count > 0)
     .map(({ change, count }) => `${formatNumber(count)} ${changeTitles[change].toLowerCase()}`)
     .join(", ");
 
 export function describeDifferenceFolder({ parts }: { parts: readonly OutlineFolder[] }): string {
-  const count = parts.reduce((sum, part) => sum + part.count, 0);
+  const count = sumField(parts, "count");
   const [reason, ...otherReasons] = new Set(parts.map(describeReason));
   const counts =
     !reason || otherReasons.length > 0

@@ -1,3 +1,4 @@
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { findCommonFolder, getDeepestFolder, getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import type { OutlineFolder, OutlineRow } from "#core/restore/differences/contract.ts";
 import { countSelectedItems, type DifferenceChoice, listMatchingItemIds } from "./difference-choice.ts";
@@ -92,7 +93,7 @@ export function toDifferenceEntries(
   }
   function addFolder(folder: ListedFolder, outer: Nesting): void {
     let inner = outer;
-    if (folder.parts.reduce((sum, { size }) => sum + size, 0) > 1) {
+    if (sumField(folder.parts, "size") > 1) {
       inner = { parent: entries.length, parentPath: folder.path, level: outer.level + 1 };
       entries.push({ type: "folder", id: folder.id, ...outer, folder, isOpen: isOpen(folder) });
       if (!isOpen(folder)) return;
@@ -119,8 +120,7 @@ export function toDifferenceEntries(
 export const isEntryOpen = (entry: DifferenceListEntry): boolean | undefined =>
   entry.type === "folder" || entry.type === "section" ? entry.isOpen : undefined;
 
-export const countFolderRows = (folders: readonly OutlineFolder[]): number =>
-  folders.reduce((sum, { count }) => sum + count, 0);
+export const countFolderRows = (folders: readonly OutlineFolder[]): number => sumField(folders, "count");
 
 /** The rows that the checkbox of a line stands for: its own, or those below it that match the filter. */
 export function listEntryItemIds(entry: DifferenceListEntry): number[] {

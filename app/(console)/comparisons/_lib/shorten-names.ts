@@ -1,4 +1,5 @@
 // Shortens names that stand together in a list, and keeps the places in which they differ.
+import { sumBy } from "#core/kernel/collections/sum.ts";
 
 /** `columns`: how many letters of a monospaced font fit into its line. */
 export type NameToFit = { text: string; columns: number };
@@ -7,8 +8,7 @@ const separator = /[\s/._:=@-]/;
 /** CJK and emoji take two columns. Control characters are shown with their names. */
 const countColumns = (letter: string): number =>
   letter < "\u1100" ? 1 : /[\u2400-\u2421]/.test(letter) ? 3 : 2;
-const sumColumns = (letters: readonly string[]): number =>
-  letters.reduce((sum, letter) => sum + countColumns(letter), 0);
+const sumColumns = (letters: readonly string[]): number => sumBy(letters, (letter) => countColumns(letter));
 
 /** For each of the sorted names, the positions at which it first differs from each of those before it. */
 function listForksWithEarlierNames(names: readonly (readonly string[])[]): number[][] {

@@ -2,6 +2,7 @@ import { formatAge, formatBytes } from "#app/_ui/text/format.ts";
 import { formatShortSnapshotName, formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import { sumBy } from "#core/kernel/collections/sum.ts";
 
 /** Describes the selection: two snapshots with the time between them, more with the count per datacenter. */
 export function describeSelectedSnapshots(rows: readonly SnapshotRow[], times: Times): string {
@@ -25,7 +26,7 @@ export function describeSelectedSnapshots(rows: readonly SnapshotRow[], times: T
 }
 
 export function sumSelectionBytes(rows: readonly Pick<SnapshotRow, "archiveBytes">[]): number {
-  return rows.reduce((sum, row) => sum + (row.archiveBytes ?? 0), 0);
+  return sumBy(rows, (row) => row.archiveBytes ?? 0);
 }
 
 const formatArchiveSize = (row: SnapshotRow): string =>

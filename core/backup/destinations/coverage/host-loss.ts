@@ -1,3 +1,4 @@
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { formatAndList, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
@@ -35,7 +36,7 @@ export function assessHostLoss(coverage: CopyCoverage, now: number): HostLoss {
   if (datacenters.length === 0)
     return { tone: "idle", title: "No snapshots yet", detail: "There is nothing to copy.", help: null };
   if (first !== undefined) {
-    const snapshots = withoutOffHostCopy.reduce((sum, dc) => sum + dc.snapshots, 0);
+    const snapshots = sumField(withoutOffHostCopy, "snapshots");
     const exist = `${formatCountWithNoun(snapshots, "snapshot")} ${snapshots === 1 ? "exists" : "exist"}`;
     const rest =
       withOffHostCopy.length === 0 ? "" : ` ${formatNamesWithVerb(withOffHostCopy)} an off-host copy.`;

@@ -7,6 +7,7 @@ import {
   type SharedHoldDeps,
 } from "#core/backup/retention/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { createFieldError } from "#core/kernel/errors.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
@@ -120,7 +121,7 @@ export function createDestinationRules(
         effect.held += unwantedCopies.length - expiredCopies.length;
         effect.kept += good.length - expiredCopies.length;
         effect.deleted += expiredCopies.length;
-        effect.freedBytes += expiredCopies.reduce((sum, { bytes }) => sum + bytes, 0);
+        effect.freedBytes += sumField(expiredCopies, "bytes");
       }
       return effect;
     },

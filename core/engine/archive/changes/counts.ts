@@ -1,3 +1,4 @@
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { allKeys, type IndexKvReader, toPrefixRange } from "../contents-index/kv-reader.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import type { OtherRecord, RecordKind } from "../records/visitor.ts";
@@ -55,8 +56,7 @@ export function createLastingRecordCounter() {
         intentionTargets.add(`${String(fields.DestinationNS)}/${String(fields.DestinationName)}`);
     },
     result(kinds: ReadonlyMap<RecordKind, number>, keysWithoutLock: number): Record<string, number> {
-      const sumKinds = (...summedKinds: RecordKind[]) =>
-        summedKinds.reduce((sum, kind) => sum + (kinds.get(kind) ?? 0), 0);
+      const sumKinds = (...summedKinds: RecordKind[]) => sumBy(summedKinds, (kind) => kinds.get(kind) ?? 0);
       return {
         keys: keysWithoutLock,
         nodes: sumKinds("node"),

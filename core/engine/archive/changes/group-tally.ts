@@ -1,5 +1,6 @@
 // Counts changed keys in the groups by which the timeline tells background writes. Names have one character for each
 // byte (latin1), because a key needn't be valid UTF-8.
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { findCommonFolder, getDeepestFolder } from "#core/kernel/consul/key-folders.ts";
 import type { ChangeType, KeyGroupScope, PackedKeyGroups } from "./contract.ts";
 import type { OldKeys } from "./old-keys.ts";
@@ -42,10 +43,7 @@ export function createGroupTally({ isOld, isStable, findHomeFolder }: OldKeys) {
   }
 
   const countOverwrittenOldKeys = (folder: string): number =>
-    oldKeyScopes.reduce(
-      (sum, scope) => sum + (groups.get(toGroupId("changed", scope, folder))?.count ?? 0),
-      0,
-    );
+    sumBy(oldKeyScopes, (scope) => groups.get(toGroupId("changed", scope, folder))?.count ?? 0);
 
   const splitIntoSingleKeys = ({ firstKeys, ...group }: TalliedGroup): KeyGroup[] =>
     firstKeys.length > 0 && countOverwrittenOldKeys(group.name) <= singleKeysPerFolderMax

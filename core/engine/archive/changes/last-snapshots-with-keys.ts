@@ -1,3 +1,4 @@
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { decodeKvKeyId, findSharedFolder, hasKeyPrefix, toKeyName } from "../contents-index/key-bytes.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import type { KeyPath, MissingKeyGroup } from "./contract.ts";
@@ -83,7 +84,7 @@ async function mergeEmptiedFolders<Source>(
     const inside = losses.filter(({ name }) => hasKeyPrefix(name, folder)).map(({ keyPath }) => keyPath);
     const [first] = inside;
     if (first === undefined || inside.length === 1) continue;
-    const keys = inside.reduce((sum, group) => sum + group.keys, 0);
+    const keys = sumField(inside, "keys");
     if (keys !== (await before.kv.readTotals(folder)).keys) continue;
     const modifyIndex = Math.max(...inside.map((group) => group.modifyIndex));
     const whole = { ...first, ...toKeyName(folder), isFolder: true, keys, of: keys, modifyIndex };

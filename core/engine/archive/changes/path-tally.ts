@@ -1,5 +1,6 @@
 // Counts changed keys per folder. Keys come in byte order, so a folder is complete as soon as a key outside of it
 // comes. Memory only holds the folders above the last key and the busiest entries of each.
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { toKeyName } from "../contents-index/key-bytes.ts";
 import type { ChangeType, PathChanges } from "./contract.ts";
 
@@ -94,7 +95,7 @@ export function createPathTally() {
             ...node.folders,
             ...(node.own <= keysNamed ? node.keys : []),
           ]).slice(0, freeSlots + 1);
-          const coveredChanges = inside.reduce((total, child) => total + sumChanges(child), 0);
+          const coveredChanges = sumBy(inside, (child) => sumChanges(child));
           if (inside.length === 0 || coveredChanges < share * sumChanges(node)) return [node];
           freeSlots -= inside.length - 1;
           return inside;

@@ -1,5 +1,7 @@
 // Finds the changed words of a line. Browser-safe.
+
 import { diffWordsWithSpace } from "diff";
+import { sumBy } from "#core/kernel/collections/sum.ts";
 
 export type TextPart = { readonly text: string; readonly changed: boolean };
 
@@ -65,7 +67,7 @@ function markPair(lineBefore: string, lineAfter: string | undefined, budget: { e
   if (runs === undefined) {
     return unmarked;
   }
-  const common = runs.reduce((sum, run) => sum + (run.added || run.removed ? 0 : run.value.length), 0);
+  const common = sumBy(runs, (run) => (run.added || run.removed ? 0 : run.value.length));
   if (common < commonShareMin * Math.max(before.length, after.length)) {
     return unmarked;
   }

@@ -1,3 +1,4 @@
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { type RecordKind, recordKinds } from "../records/visitor.ts";
 import { type BlockRange, readBlockRange } from "./blocks.ts";
 import { ByteReader } from "./byte-reader.ts";
@@ -45,7 +46,7 @@ export function decodeTail(tail: Tail): IndexDirectory {
   const kinds = buildArray(from.readVarintUpTo(from.left, "the number of kinds"), () =>
     decodeKind(from, tail.position),
   );
-  const counted = runs.reduce((sum, run) => sum + (run.keysBefore.at(-1) ?? 0), 0);
+  const counted = sumBy(runs, (run) => run.keysBefore.at(-1) ?? 0);
   if (from.left !== 0 || counted !== keys) throw createDamagedIndexError("the directory does not add up");
   return { facts, keys, keyRecordBytes, runs, kinds };
 }

@@ -1,3 +1,4 @@
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { compareArchives } from "../compare/compare-archives.ts";
@@ -233,7 +234,7 @@ function createDifferenceClassifier(options: IdentityOptions) {
         .map((counts) => toKindIdentity(counts, tallies.get(`${counts.kind}\0${counts.typeName}`)))
         .filter(({ wanted, found }) => wanted + found > 0);
       const sum = (name: Exclude<keyof Tally, "ignoredOneSided"> | "wanted" | "found" | "equal") =>
-        kinds.reduce((total, kind) => total + kind[name], 0);
+        sumBy(kinds, (kind) => kind[name]);
       const unexplainedTotal = sum("unexplained");
       return {
         matches: unexplainedTotal === 0,

@@ -1,3 +1,4 @@
+import { sumField } from "#core/kernel/collections/sum.ts";
 import type { RecordTypeCount, VerifyReport } from "../contract.ts";
 import { createLoadCheck } from "../loadable/index.ts";
 import type { RecordVisitor } from "../records/visitor.ts";
@@ -69,5 +70,5 @@ function addHeaderBytes(
 }
 
 function sumBytes(types: readonly RecordTypeCount[]): number {
-  return types.reduce((sum, { bytes }) => sum + bytes, 0);
+  return sumField(types, "bytes");
 }

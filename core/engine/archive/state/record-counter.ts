@@ -1,3 +1,4 @@
+import { sumField } from "#core/kernel/collections/sum.ts";
 import type { RecordTypeCounts } from "../contract.ts";
 import { formatRecordType } from "../records/record-types.ts";
 
@@ -24,7 +25,7 @@ export function createRecordCounter(): RecordCounter {
       }))
         .filter(({ count }) => count > 0)
         .sort((a, b) => b.bytes - a.bytes || (a.name < b.name ? -1 : 1));
-      return { total: byType.reduce((sum, { count }) => sum + count, 0), byType, headerBytes };
+      return { total: sumField(byType, "count"), byType, headerBytes };
     },
   };
 }

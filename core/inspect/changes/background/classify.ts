@@ -1,3 +1,4 @@
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { addUnnamedKeys, type CountedChange, type SummaryChanges } from "./counted-changes.ts";
 
 export type ClassifiedChanges = { id: string; foreground: CountedChange[]; background: CountedChange[] };
@@ -28,7 +29,7 @@ function nameDeletedPaths(
   const otherFolders = deletions.filter(
     (folder) => folder.scope !== "unnamed" && !paths.some((path) => isOverlapping(path, folder)),
   );
-  const totalKeys = deletions.reduce((sum, { count }) => sum + count, 0);
+  const totalKeys = sumField(deletions, "count");
   const namedDeletions = addUnnamedKeys([...paths, ...otherFolders], "removed", totalKeys);
   return foreground.toSpliced(foreground.findIndex(isKeyDeletion), deletions.length, ...namedDeletions);
 }

@@ -2,6 +2,7 @@ import { createNameSet, type NameSet, readIndexRecords } from "#core/engine/arch
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { isRecordFields } from "#core/engine/archive/index.ts";
 import { type ListedResource, readJsonStrings, splitJsonItems } from "#core/engine/consul/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { listNamesProvingPresence, type NonKeyLossKind, readNamedRecords } from "../losses/record-names.ts";
 import type { LossKind } from "../names.ts";
@@ -47,10 +48,7 @@ export async function findListsToRead(
   let tables: Map<string, number> | undefined;
   let records = 0;
   for await (const index of indexes) {
-    records = Math.max(
-      records,
-      index.kinds().reduce((sum, { count }) => sum + count, 0),
-    );
+    records = Math.max(records, sumField(index.kinds(), "count"));
     for (const kind of listedKinds)
       if (kind !== "config-entry" && index.count(kind) > 0) addPath(kind, consulNameLists[kind].path);
     for await (const { identity } of readNamedRecords(index, "config-entry"))

@@ -1,3 +1,4 @@
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
@@ -142,7 +143,7 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
     const nowMs = clock.monotonicMs();
     const rankByWatched = ({ pace }: CheckState) => Number(pace.watchedUntilMs > nowMs);
     const idleStates = [...states.values()].filter(({ running }) => running === null);
-    let bytes = idleStates.reduce((sum, checkState) => sum + sumNameBytes(checkState), 0);
+    let bytes = sumBy(idleStates, (checkState) => sumNameBytes(checkState));
     if (bytes <= namesBytesMax) return;
     for (const checkState of idleStates.sort(
       (a, b) => rankByWatched(a) - rankByWatched(b) || sumNameBytes(b) - sumNameBytes(a),

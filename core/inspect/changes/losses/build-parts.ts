@@ -7,6 +7,7 @@ import {
   type MissingKeyFinder,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import type { MissingPart } from "../contract.ts";
 import { type ExistingKeyState, existingKeyStates } from "../names.ts";
 import { sumPartCounts } from "./lost-counts.ts";
@@ -88,7 +89,7 @@ async function buildKeyParts(
     const folder = findCommonPrefixPath(
       before.map((part) => part.place).filter((keyPath) => keyPath !== null),
     );
-    const of = before.reduce((sum, part) => sum + part.of, 0);
+    const of = sumField(before, "of");
     return [
       {
         kind: "kv",

@@ -1,11 +1,12 @@
 // Connects the counts that make a loss large with the records that it lacks.
+
 import type { KeyPath, LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import type { LossKind } from "../names.ts";
 import { isLargeFallWithoutPeers, type LostCount } from "../rule/counts.ts";
 import { isPathOverlap, toFolderKeyPath } from "./missing-parts.ts";
 
-export const sumPartCounts = (parts: readonly { count: number }[]): number =>
-  parts.reduce((sum, { count }) => sum + count, 0);
+export const sumPartCounts = (parts: readonly { count: number }[]): number => sumField(parts, "count");
 
 /** Under which name `countLastingRecords` counts a record type. */
 export function toCountName(kind: LossKind): string {

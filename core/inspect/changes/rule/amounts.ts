@@ -1,3 +1,4 @@
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { PathChange, SnapshotChange } from "../contract.ts";
@@ -69,7 +70,7 @@ export function createRecurringChangeFilter(history: readonly SummaryAmounts[]) 
     const isUnusual = (amount: Amount) =>
       amount.count > 0 && !isRecurring(amount, atMs, groups?.get(amount.group) ?? []);
     const folders = countByFolder(summary).filter(isUnusual);
-    const keys = folders.reduce((sum, { count }) => sum + count, 0);
+    const keys = sumField(folders, "count");
     const unusualTypes = countByRecordType(summary).filter(isUnusual);
     const kinds = [
       ...(keys > 0 ? [{ kind: "kv" as const, count: keys }] : []),
@@ -79,7 +80,7 @@ export function createRecurringChangeFilter(history: readonly SummaryAmounts[]) 
     const keyPaths = summary.removedFrom.filter(
       (keyPath) => keyPath.removed > 0 && folderNames.has(toTwoLevelFolder(keyPath.text)),
     );
-    return { keyPaths, kinds, count: kinds.reduce((sum, { count }) => sum + count, 0) };
+    return { keyPaths, kinds, count: sumField(kinds, "count") };
   }
   return { findUnusualRemovals };
 }

@@ -1,3 +1,4 @@
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { formatAndList, formatCount, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import {
@@ -46,7 +47,7 @@ export function summarizeFleet(
   unreached: readonly UnreachedCluster[],
 ): FleetOverviewData["summary"] {
   const [worst, ...others] = statusTones.toReversed().filter((tone) => counts[tone] > 0);
-  const total = statusTones.reduce((sum, tone) => sum + counts[tone], 0);
+  const total = sumBy(statusTones, (tone) => counts[tone]);
   const rest = describeOtherDatacenters(others, counts);
   const never =
     unreached.length === 0

@@ -7,6 +7,7 @@ import {
   uncheckedTokensText,
 } from "#core/inspect/changes/contract.ts";
 import { createRecurringChangeFilter } from "#core/inspect/changes/index.ts";
+import { sumBy, sumField } from "#core/kernel/collections/sum.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { selectionsMax } from "#core/restore/partial/contract.ts";
 import type { PickGroup } from "../contract.ts";
@@ -130,8 +131,8 @@ function mergeIntoGroup(id: string, title: string, parts: readonly MissingPart[]
     names,
     ...(parts.some((part) => part.descriptions !== undefined) && { descriptions }),
     isPreselected: false,
-    count: parts.reduce((sum, { count }) => sum + count, 0),
-    nameCount: parts.reduce((sum, part) => sum + (part.place === null ? part.count : 1), 0),
+    count: sumField(parts, "count"),
+    nameCount: sumBy(parts, (part) => (part.place === null ? part.count : 1)),
     countText: formatLossCounts(parts),
     selections: isTooMany ? [] : selections,
     note: isTooMany

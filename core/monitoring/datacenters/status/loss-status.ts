@@ -8,6 +8,7 @@ import {
   uncheckedTokensText,
 } from "#core/inspect/changes/contract.ts";
 import type { LargeLoss } from "#core/inspect/changes/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatElapsedTime } from "#core/kernel/text/time-text.ts";
@@ -29,7 +30,7 @@ type LossStatus = Omit<StatusRuleResult, "tone">;
 function describeGoneSnapshot({ earlierSnapshot, count }: Loss, situation: DatacenterSituation): string {
   if (earlierSnapshot === undefined) return "The last snapshot with these records was deleted or is damaged.";
   const { parts, takenAt } = earlierSnapshot;
-  const share = parts.reduce((sum, part) => sum + part.count, 0) < count ? "some of them" : "them";
+  const share = sumField(parts, "count") < count ? "some of them" : "them";
   return `The last snapshot with these records was deleted or is damaged, but the ${formatStatusTime(takenAt, situation)} snapshot has ${share}, possibly with older values.`;
 }
 
@@ -43,7 +44,7 @@ function describeAbsentRecords(loss: Loss, situation: DatacenterSituation): Loss
   const absentParts = selectAbsentParts(loss.parts);
   const what = formatLossCounts(absentParts);
   const seenMs = situation.nowMs - Date.parse(loss.firstSeenAt);
-  const count = absentParts.reduce((sum, part) => sum + part.count, 0);
+  const count = sumField(absentParts, "count");
   const isOneKind = new Set(absentParts.map(({ kind }) => kind)).size === 1;
   const existing = describeExistingKeys(loss.parts);
   // A mark would also confirm values that nobody has seen yet.

@@ -2,6 +2,7 @@ import { changeTypes } from "#core/engine/archive/changes/index.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import { formatLossCounts, lossKinds } from "#core/inspect/changes/contract.ts";
 import type { CountedChange } from "#core/inspect/changes/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { findCommonFolder, getDeepestFolder } from "#core/kernel/consul/key-folders.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { Phrase } from "../contract.ts";
@@ -10,9 +11,6 @@ import { type BackgroundTotal, sortLargestFirst } from "./change-digests.ts";
 
 const namedMax = 2;
 const verbs = { changed: "changed", added: "added", removed: "deleted" } as const;
-
-export const sumCounts = (changes: readonly { count: number }[]): number =>
-  changes.reduce((sum, { count }) => sum + count, 0);
 
 /** A key, a folder or a record type. */
 export function toSubjectPhrase({ kind, name }: Pick<CountedChange, "kind" | "name">): Phrase {
@@ -23,7 +21,13 @@ export function toSubjectPhrase({ kind, name }: Pick<CountedChange, "kind" | "na
 /** `7 changed, 1 added`. With a noun: `7 keys changed, 1 added`. */
 export const formatChangeCounts = (changes: readonly CountedChange[], noun?: string): string =>
   changeTypes
-    .map((type) => ({ type, count: sumCounts(changes.filter(({ change }) => change === type)) }))
+    .map((type) => ({
+      type,
+      count: sumField(
+        changes.filter(({ change }) => change === type),
+        "count",
+      ),
+    }))
     .filter(({ count }) => count > 0)
     .map(
       ({ type, count }, at) =>
@@ -35,7 +39,7 @@ export const formatChangeCounts = (changes: readonly CountedChange[], noun?: str
 export const groupByDeepestFolder = (changes: readonly CountedChange[]) =>
   sortLargestFirst(
     [...Map.groupBy(changes, ({ kind, name }) => `${kind} ${getDeepestFolder(name) || name}`).values()].map(
-      (group) => ({ group, folder: getDeepestFolder(group[0]?.name ?? ""), count: sumCounts(group) }),
+      (group) => ({ group, folder: getDeepestFolder(group[0]?.name ?? ""), count: sumField(group, "count") }),
     ),
   );
 
@@ -47,19 +51,19 @@ function findMainFolder(places: readonly Place[]): string {
   for (const { folder, count } of places)
     for (let parent = folder; parent !== ""; parent = getDeepestFolder(parent.slice(0, -1)))
       counts.set(parent, (counts.get(parent) ?? 0) + count);
-  const half = sumCounts(places) / 2;
+  const half = sumField(places, "count") / 2;
   const mainFolders = [...counts].filter(([, count]) => count > half).map(([folder]) => folder);
   return mainFolders.sort((a, b) => b.length - a.length)[0] ?? "";
 }
 
 /** Two small subfolders would say little about a deploy that has written many, so their common folder replaces them. */
 function mergeScatteredPlaces(places: readonly Place[]): readonly Place[] {
-  if (sumCounts(places.slice(0, namedMax)) * 2 >= sumCounts(places)) return places;
+  if (sumField(places.slice(0, namedMax), "count") * 2 >= sumField(places, "count")) return places;
   const folder = findMainFolder(places);
   const others = places.filter((place) => !place.folder.startsWith(folder));
   if (others.length === 0) return places;
   const group = places.filter((place) => place.folder.startsWith(folder)).flatMap((place) => place.group);
-  return [{ group, folder, count: sumCounts(group) }, ...others];
+  return [{ group, folder, count: sumField(group, "count") }, ...others];
 }
 
 /** `3 keys changed in config/prod/shop/, 1 in config/prod/billing/`. A third part has all other folders. */
@@ -87,7 +91,7 @@ function describeKeyChanges(changes: readonly CountedChange[]): Phrase {
   return [...namedFolders, ...(others.length > 0 ? [rest] : [])].flatMap(({ group, folder }, at) => {
     const counts =
       at > 0 && hasOneType
-        ? formatCount(sumCounts(group))
+        ? formatCount(sumField(group, "count"))
         : formatChangeCounts(group, at === 0 ? "key" : undefined);
     const preposition = group.every(({ change }) => change === "removed") ? "from" : "in";
     const place =
@@ -109,7 +113,10 @@ export function describeChanges(changes: readonly CountedChange[]): Phrase {
         .filter((kind) => kind !== "kv")
         .map((kind) => ({
           kind,
-          count: sumCounts(changes.filter((counted) => counted.kind === kind && counted.change === type)),
+          count: sumField(
+            changes.filter((counted) => counted.kind === kind && counted.change === type),
+            "count",
+          ),
         })),
     );
     return buildPhrase(counts === "" ? "" : `${counts} ${verbs[type]}`);

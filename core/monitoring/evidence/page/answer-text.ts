@@ -1,3 +1,4 @@
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { formatAndList, formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { judgePeriods, listUnwatchedDatacenters, questionsByException } from "../answers.ts";
 import type { EvidenceReport } from "../contract.ts";
@@ -10,7 +11,6 @@ import {
   formatReportDay,
   type ReportDatacenter,
   shortenName,
-  sumCounts,
   sumMinutes,
 } from "./parts.ts";
 
@@ -58,7 +58,7 @@ function describeSnapshots(evidence: EvidenceReport): string[] {
   if (exceptions.length > 0) return exceptions;
   const subject =
     covered.length === 2 ? "Both datacenters" : `${covered.length > 2 ? "All " : ""}${nameOrCount(covered)}`;
-  const runCount = sumCounts(evidence.datacenters, ({ runs }) => runs.done);
+  const runCount = sumBy(evidence.datacenters, ({ runs }) => runs.done);
   const runsText =
     runCount === 0
       ? "No scheduled run has produced a good snapshot"
@@ -129,7 +129,7 @@ function describeProofs(evidence: EvidenceReport): string[] {
   const { unrecorded, recentlyAdded } = splitUnknown(listWith, "proofs");
   const provenEarlier = listWith("met").filter(({ proof }) => proof.provenAt.length === 0);
   const proven = listWith("met").filter(({ proof }) => proof.provenAt.length > 0);
-  const proofCount = sumCounts(proven, ({ proof }) => proof.provenAt.length);
+  const proofCount = sumBy(proven, ({ proof }) => proof.provenAt.length);
   return [
     ...exceptions.slice(0, unrecorded.length > 0 ? calendarSentencesMax - 1 : undefined),
     unrecorded.length > 0 && `For ${nameOrCount(unrecorded)}, a part of the period has no records.`,
@@ -182,7 +182,7 @@ function describeDeletions({ manualDeletions: groups }: EvidenceReport, result: 
     clusterName === null ? "" : formatShortLabel({ clusterName, datacenter }),
   );
   const countSnapshots = (action: string): number =>
-    sumCounts(groups, (group) => (group.action === action ? group.count : 0));
+    sumBy(groups, (group) => (group.action === action ? group.count : 0));
   const acts = [
     countSnapshots("delete") > 0 && `deleted ${formatCountWithNoun(countSnapshots("delete"), "snapshot")}`,
     countSnapshots("unpin") > 0 && `unpinned ${formatCountWithNoun(countSnapshots("unpin"), "snapshot")}`,

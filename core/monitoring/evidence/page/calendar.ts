@@ -1,3 +1,4 @@
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { judgePeriods } from "../answers.ts";
 import type { CalendarPeriod, EvidenceReport } from "../contract.ts";
@@ -5,14 +6,7 @@ import { formatEvidenceLabel } from "../labels.ts";
 import { formatShortLabel } from "./answer-text.ts";
 import { createLaneRenderer, type Lane, marks } from "./lane.ts";
 import { html, type Markup } from "./markup.ts";
-import {
-  filterPeriods,
-  formatLength,
-  formatReportDay,
-  type ReportDatacenter,
-  sumCounts,
-  sumMinutes,
-} from "./parts.ts";
+import { filterPeriods, formatLength, formatReportDay, type ReportDatacenter, sumMinutes } from "./parts.ts";
 
 /** With more datacenters, the first page has the two worst, and one strip for all others. */
 export const firstPageStripsMax = 3;
@@ -70,7 +64,7 @@ function toLanes({ manualDeletions }: EvidenceReport, datacenters: readonly Repo
     {
       name: "Snapshots",
       summary: formatCountWithNoun(
-        sumCounts(datacenters, ({ snapshots }) => snapshots.good),
+        sumBy(datacenters, ({ snapshots }) => snapshots.good),
         "good snapshot",
       ),
       ...toLane("snapshots", "RPO missed from"),

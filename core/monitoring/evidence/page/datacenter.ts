@@ -1,3 +1,4 @@
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import type { CalendarPeriod, EvidenceReport } from "../contract.ts";
@@ -15,7 +16,6 @@ import {
   renderProblem,
   renderTimeCell,
   renderWithDetail,
-  sumCounts,
 } from "./parts.ts";
 
 type Sentence = string | Markup | false;
@@ -115,7 +115,7 @@ function formatPeriods(
     periods.length > listedPeriodsMax
       ? `, and ${formatCountWithNoun(periods.length - listedPeriodsMax, "more time")}`
       : "";
-  return `${title} for ${formatLength(sumCounts(periods, ({ minutes }) => minutes))}, ${ranges.join(", ")}${rest}.`;
+  return `${title} for ${formatLength(sumField(periods, "minutes"))}, ${ranges.join(", ")}${rest}.`;
 }
 
 function describeOffHostCopies({ calendar, offHost: { lastRecentAt } }: ReportDatacenter): Sentence[] {
@@ -165,7 +165,7 @@ function describeMissingSafeguards({ missingSafeguards, calendar }: ReportDatace
 }
 
 function describeArchives({ snapshots, copies }: ReportDatacenter): Sentence[] {
-  const badCopyCount = sumCounts(copies, ({ bad }) => bad);
+  const badCopyCount = sumField(copies, "bad");
   return [
     `Of this period's snapshots, ${formatCountWithNoun(snapshots.checked, "archive")} on the Snapkeep host ${snapshots.checked === 1 ? "was" : "were"} last fully verified in the period.`,
     ...copies.map(

@@ -1,3 +1,4 @@
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
 import type { EvidenceReport } from "../contract.ts";
 import { formatEvidenceLabel } from "../labels.ts";
@@ -11,7 +12,6 @@ import {
   renderTableSection,
   renderTimeCell,
   renderWithDetail,
-  sumCounts,
 } from "./parts.ts";
 
 type Group = EvidenceReport["manualDeletions"][number];
@@ -60,7 +60,7 @@ function toGroupRow(group: Group): ReportCell[] {
 }
 
 export function renderDeletionsSection({ manualDeletions: groups, deletedOthers }: EvidenceReport): Markup {
-  const isGrouped = sumCounts(groups, ({ count }) => count) > singleRowsMax;
+  const isGrouped = sumField(groups, "count") > singleRowsMax;
   const section = renderTableSection({
     title: "Snapshots deleted or unpinned by users and API tokens",
     heads: isGrouped

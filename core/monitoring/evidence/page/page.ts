@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { sumBy, sumField } from "#core/kernel/collections/sum.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { EvidenceReport } from "../contract.ts";
 import { formatReportScope, relabelExceptions } from "../labels.ts";
@@ -10,7 +11,7 @@ import { renderDeletionsSection } from "./deletions.ts";
 import { renderDestinationsSection } from "./destinations.ts";
 import { renderAlertsSections, renderChangesSection } from "./events.ts";
 import { html, type Markup } from "./markup.ts";
-import { formatReportPeriod, formatReportTime, renderHtmlTable, renderResult, sumCounts } from "./parts.ts";
+import { formatReportPeriod, formatReportTime, renderHtmlTable, renderResult } from "./parts.ts";
 import { iconSymbols, renderStyle } from "./style.ts";
 import { renderSummarySection } from "./summary.ts";
 
@@ -83,11 +84,11 @@ function describeTotals({ datacenters }: EvidenceReport): string {
     .filter(({ action, outcome }) => action === "apply" && outcome === "ok").length;
   const totals = [
     formatCountWithNoun(
-      sumCounts(datacenters, ({ snapshots }) => snapshots.good),
+      sumBy(datacenters, ({ snapshots }) => snapshots.good),
       "good snapshot",
     ),
     `${formatCountWithNoun(
-      sumCounts(datacenters, ({ copies }) => sumCounts(copies, ({ good }) => good)),
+      sumBy(datacenters, ({ copies }) => sumField(copies, "good")),
       "good copy",
       "good copies",
     )} on record today`,

@@ -1,3 +1,4 @@
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { CalendarPeriod, EvidenceReport } from "../contract.ts";
 import type { AnswerResult } from "../names.ts";
@@ -58,17 +59,13 @@ export const filterPeriods = (
   periods: readonly CalendarPeriod[],
   state: CalendarPeriod["state"],
 ): CalendarPeriod[] => periods.filter((period) => period.state === state);
-export const sumMinutes = (periods: readonly CalendarPeriod[]): number =>
-  periods.reduce((sum, { minutes }) => sum + minutes, 0);
+export const sumMinutes = (periods: readonly CalendarPeriod[]): number => sumField(periods, "minutes");
 
 /** `40 min`, `7.5 h` or `71 days`. */
 export const formatLength = (minutes: number): string =>
   minutes < 48 * 60
     ? formatReportMinutes(minutes)
     : formatCountWithNoun(Math.round(minutes / (24 * 60)), "day");
-
-export const sumCounts = <Row>(rows: readonly Row[], count: (row: Row) => number): number =>
-  rows.reduce((sum, row) => sum + count(row), 0);
 
 const firstPageNameCharsMax = 32;
 /** The first page has no space for long names. The other pages have them in full. */

@@ -1,4 +1,5 @@
 import { ignoreDamagedIndex } from "#core/engine/archive/contents-index/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { createPublicError } from "#core/kernel/errors.ts";
 import type { FolderSnapshotRow } from "../contract.ts";
 import type { FolderStore, LoggedSnapshot } from "../store.ts";
@@ -28,7 +29,7 @@ export async function createStepReader(
 ) {
   const { folder } = request;
   const liveKeys = [...(live?.values() ?? [])].filter(({ isLock }) => !isLock);
-  const liveBytes = liveKeys.reduce((sum, { valueBytes }) => sum + valueBytes, 0);
+  const liveBytes = sumField(liveKeys, "valueBytes");
   const findOrigin = await readOrigins(deps.store, request, snapshots);
 
   async function isSameAsNow(snapshot: ReadSnapshot): Promise<boolean> {

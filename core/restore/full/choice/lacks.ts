@@ -1,4 +1,5 @@
 import { hasUsualCount, isLargeFall, lostRecordsMin, type TimedCounts } from "#core/inspect/changes/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 
 /** A record type that is depleted in the latest snapshot. `forMs`: since the first depleted snapshot. */
@@ -94,7 +95,7 @@ function isPeakExplainedByRestores({ points, before }: Peak, refills: readonly P
   const first = points.at(-1);
   if (first === undefined || before === undefined) return false;
   const between = refills.filter(({ atMs }) => before.atMs <= atMs && atMs <= first.atMs);
-  return 2 * between.reduce((sum, { count }) => sum + count, 0) >= first.count - before.count;
+  return 2 * sumField(between, "count") >= first.count - before.count;
 }
 
 /**

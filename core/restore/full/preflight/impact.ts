@@ -4,6 +4,7 @@ import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-ind
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { Comparison, DifferenceRow } from "#core/inspect/comparisons/contract.ts";
 import { type ComparisonService, toKeyRow } from "#core/inspect/comparisons/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type ImpactGroup, impactGroups, impact as impactSchema, type RestoreImpact } from "../contract.ts";
 
@@ -121,9 +122,9 @@ function toImpact(
     disappears: removed,
   }));
   const sum = (rows: readonly Counts[]) => ({
-    comesBack: sumCounts(rows, "comesBack"),
-    reverts: sumCounts(rows, "reverts"),
-    disappears: sumCounts(rows, "disappears"),
+    comesBack: sumField(rows, "comesBack"),
+    reverts: sumField(rows, "reverts"),
+    disappears: sumField(rows, "disappears"),
   });
   const allKinds = sum(kinds);
   const keys = sum(kinds.filter(({ kind }) => kind === "kv"));
@@ -143,10 +144,6 @@ function toImpact(
 }
 
 type Counts = { comesBack: number; reverts: number; disappears: number };
-
-function sumCounts(rows: readonly Counts[], name: keyof Counts): number {
-  return rows.reduce((sum, row) => sum + row[name], 0);
-}
 
 function toImpactKey({
   label,

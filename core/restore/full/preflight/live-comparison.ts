@@ -7,6 +7,7 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { assertArchiveUnchanged } from "#core/engine/consul/index.ts";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import { settleAllThenThrowIfFailed } from "#core/kernel/concurrency/wait-for-all.ts";
 import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import type { AppError } from "#core/kernel/errors.ts";
@@ -127,7 +128,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     context: PreflightContext,
   ): Promise<PreflightFindings & { liveBytes: number | null }> {
     const noImpact = { impact: null, liveIndex: null, comparisonId: null };
-    const records = snapshot.records.reduce((sum, record) => sum + record.count, 0);
+    const records = sumField(snapshot.records, "count");
     const verified = createPassedCheck(
       "archive",
       "Checksums and all records verified",

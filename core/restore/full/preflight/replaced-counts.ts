@@ -1,4 +1,5 @@
 import { formatLossCounts, type LossKind, lossKinds } from "#core/inspect/changes/names.ts";
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import type { RemovedRecords } from "../contract.ts";
 import { formatUtcMoment } from "./check-result.ts";
 
@@ -34,7 +35,7 @@ export function describeReplacedRecords(
   latePeriod?: readonly [from: Date, until: Date],
 ): RemovedCounts {
   const summarizeChange = (how: "removed" | "changed" | "added") => ({
-    count: replaced.reduce((sum, counts) => sum + (counts[how] ?? 0), 0),
+    count: sumBy(replaced, (counts) => counts[how] ?? 0),
     text: formatLossCounts(replaced.map((counts) => ({ kind: counts.kind, count: counts[how] ?? 0 }))),
   });
   const removed = summarizeChange("removed");

@@ -1,4 +1,5 @@
 import type { DayOutcome } from "#app/_ui/status/outcome-strip.tsx";
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
 import type { WeekBlock } from "#core/monitoring/datacenters/contract.ts";
 import { type WeekTrouble, weekTroubles } from "#core/monitoring/datacenters/names.ts";
@@ -25,7 +26,7 @@ export function findWorstOutcome(block: WeekBlock): DayOutcome {
 
 const formatProblemCounts = (blocks: readonly WeekBlock[]): string[] =>
   weekTroubles
-    .map((name) => ({ name, count: blocks.reduce((sum, block) => sum + block[name], 0) }))
+    .map((name) => ({ name, count: sumBy(blocks, (block) => block[name]) }))
     .filter(({ count }) => count !== 0)
     .map(({ name, count }) => `${formatCount(count)} ${name}`);
 

@@ -13,6 +13,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
+import { sumField } from "#core/kernel/collections/sum.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { folderLogQuery } from "../../queries.ts";
@@ -58,8 +59,8 @@ export function FolderHistoryPanel({
   const pages = log.data?.pages.filter((page) => page.folder === folder) ?? [];
   const isEmpty = onPlan !== undefined && log.error instanceof ApiError && log.error.code === "not_found";
   const now = pages[0]?.now ?? null;
-  const snapshots = pages.reduce((sum, page) => sum + page.snapshots, 0);
-  const unchecked = pages.reduce((sum, page) => sum + page.unchecked, 0);
+  const snapshots = sumField(pages, "snapshots");
+  const unchecked = sumField(pages, "unchecked");
   const isWholePeriod = since !== null && !log.hasNextPage && !log.isPlaceholderData;
   return (
     <section className={css.panel} aria-label="History of the folder">

@@ -4,6 +4,7 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { compareValues } from "#app/_ui/values/compare-values.ts";
 import { chooseValueForm, toDisplayText } from "#app/_ui/values/display-text.ts";
 import { type DisplayedKeyValue, findRedactionRule, type ValuePair } from "#app/_ui/values/value-pair.ts";
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { ChangedLines, ChangedRow, type Line } from "./changed-lines.tsx";
 import css from "./folder.module.css";
 
@@ -21,8 +22,7 @@ function toAllLines(kind: Line["kind"], { value }: DisplayedKeyValue): Line[] | 
 /** At most one short line of each side has changed. Otherwise null. */
 function findShortLines(allLines: readonly Line[] | null): Line[] | null {
   const lines = allLines?.filter(({ kind }) => kind !== "same") ?? null;
-  const isShort = ({ parts }: Line) =>
-    parts.reduce((chars, { text }) => chars + text.length, 0) <= lineCharsMax;
+  const isShort = ({ parts }: Line) => sumBy(parts, ({ text }) => text.length) <= lineCharsMax;
   return lines?.every(isShort) && new Set(lines.map(({ kind }) => kind)).size === lines.length ? lines : null;
 }
 

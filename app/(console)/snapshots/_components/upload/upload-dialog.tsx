@@ -11,6 +11,7 @@ import { type DialogProps, FormDialog } from "#app/_ui/dialogs/action-dialog.tsx
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { noteCharsMax } from "#core/backup/snapshots/names.ts";
+import { sumBy } from "#core/kernel/collections/sum.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { startUploads } from "../../_lib/upload-runner.ts";
@@ -176,7 +177,7 @@ function describeUploadStatus(items: readonly UploadItem[], moving: boolean, fin
   }
   const files = items.filter(isReadyToUpload);
   if (files.length === 0) return "Archives are stored only after their checksums are verified.";
-  const bytes = files.reduce((sum, item) => sum + item.file.size, 0);
+  const bytes = sumBy(files, (item) => item.file.size);
   return `${formatCountWithNoun(files.length, "file")}, ${formatBytes(bytes)}`;
 }
 
