@@ -22,6 +22,7 @@ import {
   keepDatacenterInSameCluster,
   omitUndefined,
 } from "#core/kernel/operations/edit-input.ts";
+import { isSameScope } from "#core/kernel/operations/scope.ts";
 import { listUnknownFields, refuseUnknownFields } from "#core/kernel/operations/unknown-fields.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
@@ -219,8 +220,6 @@ const pickOwnershipFields = ({ marker, nextMarker, heldFor, heldText, heldSince 
   heldText,
   heldSince,
 });
-const isSameScope = (destination: DestinationRecord, other: SaveInput): boolean =>
-  destination.clusterId === other.clusterId && destination.datacenter === other.datacenter;
 const isSameLocation = (config: DriverConfig, other: DriverConfig): boolean =>
   formatDestinationLocation(config) === formatDestinationLocation(other);
 /** A location with another address, such as a link to a folder, is only recognized by its marker. */

@@ -12,6 +12,10 @@ export type Scope = {
 /** The text for a scope in sets and maps. It never changes, because settings in the database contain it. */
 export const toScopeKey = ({ clusterId, datacenter }: Scope): string => `${clusterId}/${datacenter}`;
 
+/** Whether two things belong to the same datacenter, the same whole cluster, or both to all clusters. */
+export const isSameScope = (scope: Scope, other: Scope): boolean =>
+  scope.clusterId === other.clusterId && scope.datacenter === other.datacenter;
+
 /** For objects without a cluster, such as users, and for those that concern all clusters. */
 export const everywhere: Scope = { clusterId: null, datacenter: null };
 

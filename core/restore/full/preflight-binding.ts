@@ -2,6 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { Origin } from "#core/inspect/origin/contract.ts";
 import { createConflictError, nullIfNotFound } from "#core/kernel/errors.ts";
+import { isSameScope } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
@@ -88,8 +89,7 @@ export function createPreflightBinding(deps: {
       const preflight = await loadRecord(request.preflightId);
       const isSameRestore =
         preflight.snapshotId === request.snapshotId &&
-        preflight.clusterId === request.clusterId &&
-        preflight.datacenter === request.datacenter &&
+        isSameScope(preflight, request) &&
         preflight.archiveSha256 === archiveSha256;
       if (!isSameRestore)
         throw createConflictError("This preflight is for another snapshot or target. Run the checks again.");

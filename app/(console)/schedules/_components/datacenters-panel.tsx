@@ -20,7 +20,7 @@ import type {
   ScheduledDatacenter,
   ScheduleList,
 } from "#core/backup/schedules/contract.ts";
-import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { isSameScope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
@@ -103,17 +103,17 @@ export function DatacentersPanel({ list: { schedules, places: datacenters } }: {
   const rows: Row[] = [
     ...datacenters.map((dc) => ({
       dc,
-      recent: recentRuns?.find((runs) => isSameDatacenter(runs, dc)),
+      recent: recentRuns?.find((runs) => isSameScope(runs, dc)),
       stored,
       retentions,
-      drill: drills.find((drill) => isSameDatacenter(drill, dc)) ?? null,
+      drill: drills.find((drill) => isSameScope(drill, dc)) ?? null,
       schedule: schedules.find(({ id }) => id === dc.scheduleId) ?? null,
     })),
     ...schedules
       .filter(({ id }) => !datacenters.some(({ scheduleId }) => scheduleId === id))
       .map((schedule) => ({ dc: null, schedule, drill: null })),
     ...drills
-      .filter((drill) => !datacenters.some((dc) => isSameDatacenter(drill, dc)))
+      .filter((drill) => !datacenters.some((dc) => isSameScope(drill, dc)))
       .map((drill) => ({ dc: null, schedule: null, drill })),
   ];
   return (
@@ -130,10 +130,6 @@ export function DatacentersPanel({ list: { schedules, places: datacenters } }: {
     </Panel>
   );
 }
-
-type DatacenterRef = { clusterId: string; datacenter: string };
-const isSameDatacenter = (scope: DatacenterRef, { clusterId, datacenter }: DatacenterRef): boolean =>
-  scope.clusterId === clusterId && scope.datacenter === datacenter;
 
 /** With a longer text, the time zone moves to the second line, and a custom schedule shows its cron expression. */
 const scheduleCharsMax = 30;
@@ -238,7 +234,7 @@ function Kept({ dc, stored, retentions }: RowProps) {
   if (retentions === undefined) return null;
   const rules = findApplicableSetting(retentions, dc);
   const summary = rules?.enabled ? summarizeRetention(rules) : null;
-  const storedSummary = stored?.find((entry) => isSameDatacenter(entry, dc));
+  const storedSummary = stored?.find((entry) => isSameScope(entry, dc));
   return (
     <>
       <Link

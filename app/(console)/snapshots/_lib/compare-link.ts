@@ -1,5 +1,6 @@
 import { isSnapshotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import { isSameScope } from "#core/kernel/operations/scope.ts";
 
 type Row = Pick<SnapshotRow, "id" | "state" | "takenAt" | "clusterId" | "datacenter">;
 
@@ -9,7 +10,7 @@ export function explainNotComparable(rows: readonly Row[]): string | null {
   if (rows.length !== 2 || first === undefined || second === undefined) return "Select exactly two snapshots";
   if (!isSnapshotRestorable(first) || !isSnapshotRestorable(second))
     return "Only verified snapshots can be compared";
-  const isSameDatacenter = first.clusterId === second.clusterId && first.datacenter === second.datacenter;
+  const isSameDatacenter = isSameScope(first, second);
   return isSameDatacenter ? null : "The snapshots are from different datacenters";
 }
 

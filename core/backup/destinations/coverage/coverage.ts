@@ -1,3 +1,4 @@
+import { isSameScope } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { AssessedCoverage, CopyCoverage } from "../contract.ts";
@@ -16,8 +17,6 @@ import { assessHostLoss } from "./host-loss.ts";
 type DestinationCoverage = CopyCoverage["datacenters"][number]["copies"][number];
 type CopyScope = { clusterId: string | null; datacenter: string | null };
 
-const isSameScope = (scope: CopyScope, other: CopyScope): boolean =>
-  scope.clusterId === other.clusterId && scope.datacenter === other.datacenter;
 const isEnabledForScope = (destination: DestinationRecord, { clusterId, datacenter }: CopyScope): boolean =>
   destination.enabled &&
   (destination.clusterId === null || destination.clusterId === clusterId) &&

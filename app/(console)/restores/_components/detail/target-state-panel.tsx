@@ -9,15 +9,14 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
+import { isSameScope } from "#core/kernel/operations/scope.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 
 /** The current state of the target, independent of the restore. */
 export function TargetStatePanel({ row }: { row: RestoreDetail }) {
   const { data } = useQuery(datacentersQuery);
-  const health = data?.datacenters.find(
-    (dc) => dc.clusterId === row.clusterId && dc.datacenter === row.datacenter,
-  );
+  const health = data?.datacenters.find((dc) => isSameScope(dc, row));
   if (!health) return null;
   const servers =
     health.serversTotal === null

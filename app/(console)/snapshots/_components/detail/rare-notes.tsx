@@ -12,6 +12,7 @@ import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
+import { isSameScope } from "#core/kernel/operations/scope.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { fetchArchive } from "../../actions.ts";
 import { NearTimeLimitNote } from "../near-time-limit-note.tsx";
@@ -49,9 +50,7 @@ function FetchButton({ row }: { row: SnapshotDetail }) {
  */
 function LossNote({ row }: { row: SnapshotDetail }) {
   const { data } = useQuery(datacentersQuery);
-  const dc = data?.datacenters.find(
-    (candidate) => candidate.clusterId === row.clusterId && candidate.datacenter === row.datacenter,
-  );
+  const dc = data?.datacenters.find((candidate) => isSameScope(candidate, row));
   const largeLoss = dc?.removal ?? null;
   const isFull = largeLoss?.lastFull?.id === row.id;
   if (dc === undefined || largeLoss === null || (!isFull && row.takenAt < largeLoss.before)) return null;

@@ -16,6 +16,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
+import { isSameScope } from "#core/kernel/operations/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
 import { buildConsulSaveCommand } from "../../_lib/commands.ts";
@@ -100,9 +101,7 @@ function Command({ health }: { health: DatacenterHealth }) {
 function Checklist({ health }: { health: DatacenterHealth }) {
   const connected = health.state === "ok";
   const { data } = useQuery(schedulesQuery);
-  const scheduled = data?.places.some(
-    (dc) => dc.datacenter === health.datacenter && dc.clusterId === health.clusterId && dc.nextAt !== null,
-  );
+  const scheduled = data?.places.some((dc) => isSameScope(dc, health) && dc.nextAt !== null);
   const done = [connected, scheduled].filter(Boolean).length;
   return (
     <Panel aria-label="Get started">
