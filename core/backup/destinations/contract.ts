@@ -3,6 +3,7 @@ import { keepRules, rulesInUrl } from "#core/backup/retention/contract.ts";
 import { destinationKinds, driverConfig, driverConfigEdit } from "#core/engine/storage/contract.ts";
 import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
 import { datacenterInput, idInput, pageInputs } from "#core/kernel/operations/common-inputs.ts";
+import { scopeFields } from "#core/kernel/operations/common-outputs.ts";
 import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import {
   coverageStates,
@@ -184,9 +185,7 @@ export const soleCopies = z.object({
   latest: z.array(
     z.object({
       snapshotId: z.string(),
-      clusterId: z.string().nullable(),
-      clusterName: z.string(),
-      datacenter: z.string().nullable(),
+      ...scopeFields,
       takenAt: z.string(),
     }),
   ),
@@ -225,9 +224,7 @@ export const copyCoverage = z.object({
   /** Each datacenter that has snapshots. `datacenter` is null for uploaded archives without one. */
   datacenters: z.array(
     z.object({
-      clusterId: z.string().nullable(),
-      clusterName: z.string(),
-      datacenter: z.string().nullable(),
+      ...scopeFields,
       snapshots: z.number(),
       /** How many of them have no good copy outside of this host. */
       onlyHere: z.number(),
@@ -282,9 +279,7 @@ export const copyView = z.object({
   /** Whether the copy survives the loss of this host: in a bucket, or in a folder on a file server. */
   isElsewhere: z.boolean(),
   snapshotId: z.string(),
-  clusterId: z.string().nullable(),
-  clusterName: z.string(),
-  datacenter: z.string().nullable(),
+  ...scopeFields,
   takenAt: z.string(),
   bytes: z.number(),
   state: z.enum(listedCopyStates),

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { datacenterInput, idInput } from "#core/kernel/operations/common-inputs.ts";
+import { datacenterFields } from "#core/kernel/operations/common-outputs.ts";
 import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { guardNames, leastDaysMax, ruleMax, ruleNames } from "./names.ts";
 
@@ -64,9 +65,7 @@ export const retentionList = z.object({
   /** Every datacenter that has snapshots. */
   places: z.array(
     z.object({
-      clusterId: z.string(),
-      clusterName: z.string(),
-      datacenter: z.string(),
+      ...datacenterFields,
       /** null: nothing is deleted automatically. */
       retentionId: z.string().nullable(),
       lastRun: retentionRun.nullable(),
@@ -149,7 +148,6 @@ export const whyKept = z.object({
 export type WhyKept = z.infer<typeof whyKept>;
 
 export const outlookInput = z.object({ limit: z.coerce.number().int().min(1).max(200).default(50) });
-const datacenterFields = { clusterId: z.string(), clusterName: z.string(), datacenter: z.string() };
 /** The snapshots that stay because Snapkeep's database may be outdated. */
 export const oldDatabaseView = z.object({ text: z.string(), since: z.string(), snapshots: z.number() });
 export type OldDatabaseView = z.infer<typeof oldDatabaseView>;

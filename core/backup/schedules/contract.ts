@@ -2,6 +2,7 @@ import { z } from "zod";
 import { editRetentionInput } from "#core/backup/retention/contract.ts";
 import { maxStaleMsDefault } from "#core/backup/snapshots/names.ts";
 import { datacenterInput, idInput, pageInputs } from "#core/kernel/operations/common-inputs.ts";
+import { datacenterFields } from "#core/kernel/operations/common-outputs.ts";
 import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { runStates, spreadSecondsMax } from "./names.ts";
@@ -11,9 +12,7 @@ export * from "./names.ts";
 export const scheduleRun = z.object({
   id: z.string(),
   scheduleId: z.string(),
-  clusterId: z.string(),
-  clusterName: z.string(),
-  datacenter: z.string(),
+  ...datacenterFields,
   dueAt: z.string(),
   state: z.enum(runStates),
   attempts: z.number(),
@@ -76,9 +75,7 @@ export type Schedule = z.infer<typeof schedule>;
 
 /** A known datacenter, with its schedule. */
 export const scheduledDatacenter = z.object({
-  clusterId: z.string(),
-  clusterName: z.string(),
-  datacenter: z.string(),
+  ...datacenterFields,
   /** null: no automatic snapshots. */
   scheduleId: z.string().nullable(),
   /** null: no run is scheduled. */

@@ -9,6 +9,7 @@ import {
   revealReason,
 } from "#core/inspect/contents/contract.ts";
 import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
+import { scopeFields } from "#core/kernel/operations/common-outputs.ts";
 import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
 import { differenceChanges } from "./names.ts";
 
@@ -34,9 +35,7 @@ export const comparisonRef = z.object(idInput);
 export const comparisonSide = z.object({
   /** Null for the live cluster. */
   snapshotId: z.string().nullable(),
-  clusterId: z.string().nullable(),
-  clusterName: z.string(),
-  datacenter: z.string().nullable(),
+  ...scopeFields,
   takenAt: z.string().nullable(),
   raftIndex: z.number().nullable(),
   archiveBytes: z.number().nullable(),

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { recordKinds } from "#core/engine/archive/contract.ts";
 import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
 import { datacenterInput, idInput } from "#core/kernel/operations/common-inputs.ts";
+import { snapshotMoment } from "#core/kernel/operations/common-outputs.ts";
 import { folderCharsMax, revealReasonCharsMax } from "./names.ts";
 
 export * from "./names.ts";
@@ -108,7 +109,6 @@ export const historyInput = z.object({
   name: z.string().min(1, "Enter a key or a prefix").max(2_000),
 });
 
-const snapshotMoment = z.object({ snapshotId: z.string(), takenAt: z.string() });
 export const historyStep = snapshotMoment.extend({
   /** The change from the previous snapshot. `first`: the oldest snapshot already has it. */
   change: z.enum(["first", "added", "changed", "removed"]),

@@ -1,10 +1,9 @@
 import { z } from "zod";
+import { scopeFields } from "#core/kernel/operations/common-outputs.ts";
 
 /** `clusterId` is null if only the datacenter's name is known. */
 const source = z.object({
-  clusterId: z.string().nullable(),
-  clusterName: z.string(),
-  datacenter: z.string().nullable(),
+  ...scopeFields,
 });
 export type SnapshotOriginSource = z.infer<typeof source>;
 

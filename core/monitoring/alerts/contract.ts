@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { foldersMax } from "#core/kernel/consul/key-folders.ts";
 import { datacenterInput, idInput, pageInputs } from "#core/kernel/operations/common-inputs.ts";
+import { datacenterFields, scopeFields } from "#core/kernel/operations/common-outputs.ts";
 import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { folderInput } from "#core/kernel/operations/folder-input.ts";
 import { channelConfig, channelConfigEdit, channelKinds } from "#core/monitoring/channels/contract.ts";
@@ -27,9 +28,7 @@ export const alertAction = z.discriminatedUnion("kind", [
 ]);
 const alert = z.object({
   id: z.string(),
-  clusterId: z.string().nullable(),
-  clusterName: z.string(),
-  datacenter: z.string().nullable(),
+  ...scopeFields,
   condition: z.enum(conditionNames),
   /** Open alerts with the same cause are one on pages and in notifications. */
   cause: z.string().optional(),
@@ -50,9 +49,7 @@ const alert = z.object({
 export const alertList = z.object({
   datacenters: z.array(
     z.object({
-      clusterId: z.string(),
-      clusterName: z.string(),
-      datacenter: z.string(),
+      ...datacenterFields,
       /** recoverable: a leader responds, and the latest good snapshot meets the RPO. */
       condition: z.enum(["recoverable", "unknown", "overdue", "none", "removal", "no_leader", "unreachable"]),
       lastGoodAt: z.string().nullable(),

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { snapshotRow } from "#core/backup/snapshots/contract.ts";
+import { datacenterFields } from "#core/kernel/operations/common-outputs.ts";
 import { safeguard } from "#core/monitoring/protection/contract.ts";
 import { datacenterHealth, serverAnswer } from "#core/platform/clusters/contract.ts";
 import { snapshotChoice } from "#core/restore/full/contract.ts";
@@ -15,9 +16,7 @@ export * from "./timeline-contract.ts";
 export * from "./week-contract.ts";
 
 export const datacenterStatusRow = z.object({
-  clusterId: z.string(),
-  clusterName: z.string(),
-  datacenter: z.string(),
+  ...datacenterFields,
   verdict: datacenterStatusView,
   facts: z.array(safeguard),
   health: datacenterHealth,

@@ -1,11 +1,12 @@
 import { z } from "zod";
+import { datacenterFields } from "#core/kernel/operations/common-outputs.ts";
 import { alertList } from "#core/monitoring/alerts/contract.ts";
 import { safeguard } from "#core/monitoring/protection/contract.ts";
 import { unreachedCluster } from "#core/platform/clusters/contract.ts";
 import { statusTones } from "./names.ts";
 import { datacenterStatusView } from "./status-contract.ts";
 
-const datacenterRef = z.object({ clusterId: z.string(), clusterName: z.string(), datacenter: z.string() });
+const datacenterRef = z.object(datacenterFields);
 const alert = alertList.shape.alarms.element;
 
 /** Only what a table shows, because a fleet can have hundreds. The datacenter's own endpoint has the rest. */

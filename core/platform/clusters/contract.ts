@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { consulToken } from "#core/kernel/consul/consul-token.ts";
+import { datacenterFields } from "#core/kernel/operations/common-outputs.ts";
 import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { hasTokenParameter, repairPastedPem, tidyAddress } from "#core/kernel/text/pasted-text.ts";
 import { clusterDefaults, healthStates, restoreApprovals, watchedFoldersMax } from "./names.ts";
@@ -173,9 +174,7 @@ export type LargeLossFacts = z.infer<typeof largeLossFacts>;
 
 /** The last known state of a datacenter. */
 export const datacenterHealth = z.object({
-  clusterId: z.string(),
-  clusterName: z.string(),
-  datacenter: z.string(),
+  ...datacenterFields,
   state: z.enum(healthStates),
   leader: z.string().nullable(),
   /** The error of Consul or of the connection, if the state isn't ok. */

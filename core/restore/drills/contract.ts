@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { recordKinds } from "#core/engine/archive/contract.ts";
 import { datacenterInput, idInput, pageInputs } from "#core/kernel/operations/common-inputs.ts";
+import { datacenterFields, scopeFields } from "#core/kernel/operations/common-outputs.ts";
 import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { drillPhases, drillStates } from "./names.ts";
 
@@ -59,9 +60,7 @@ export const drillRow = z.object({
   state: z.enum(drillStates),
   phase: z.enum(drillPhases),
   snapshotId: z.string(),
-  clusterId: z.string().nullable(),
-  clusterName: z.string(),
-  datacenter: z.string().nullable(),
+  ...scopeFields,
   trigger: z.enum(["manual", "schedule"]),
   byName: z.string(),
   startedAt: z.string(),
@@ -107,9 +106,7 @@ export type DrillListInput = z.input<typeof drillListInput>;
 
 export const drillSchedule = z.object({
   id: z.string(),
-  clusterId: z.string(),
-  clusterName: z.string(),
-  datacenter: z.string(),
+  ...datacenterFields,
   /** Five fields, read by the clocks of the time zone. */
   cron: z.string(),
   timeZone: z.string(),

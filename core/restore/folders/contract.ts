@@ -6,6 +6,7 @@ import { keyNameSchema, maskedInput } from "#core/inspect/contents/contract.ts";
 import { foldersMax } from "#core/kernel/consul/key-folders.ts";
 import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
 import { idInput } from "#core/kernel/operations/common-inputs.ts";
+import { snapshotMoment } from "#core/kernel/operations/common-outputs.ts";
 import { folderInput } from "#core/kernel/operations/folder-input.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { shortenText } from "#core/kernel/text/clean-text.ts";
@@ -39,7 +40,6 @@ const datacenterInput = z.object({
 export type DatacenterInput = z.infer<typeof datacenterInput>;
 export type NamedDatacenter = Datacenter & { clusterName: string };
 const datacenterNames = { clusterName: z.string(), datacenter: z.string() };
-const snapshotMoment = z.object({ snapshotId: z.string(), takenAt: z.string() });
 export const folderObjectRef = z.object({ id: idInput });
 
 export const folderLogInput = datacenterInput.extend({

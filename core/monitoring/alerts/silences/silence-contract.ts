@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { datacenterInput, idInput } from "#core/kernel/operations/common-inputs.ts";
+import { scopeFields } from "#core/kernel/operations/common-outputs.ts";
 import { silenceLimits } from "../names.ts";
 
 const id = idInput;
@@ -49,9 +50,7 @@ const silence = silenceOfAlert.extend({
   /** Where it applies. `condition` null: to all alerts there. */
   places: z.array(
     z.object({
-      clusterId: z.string().nullable(),
-      clusterName: z.string(),
-      datacenter: z.string().nullable(),
+      ...scopeFields,
       condition: z.string().nullable(),
     }),
   ),

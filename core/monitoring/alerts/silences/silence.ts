@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { scopeFields } from "#core/kernel/operations/common-outputs.ts";
 import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
@@ -20,9 +21,7 @@ type Alert = z.infer<typeof silencedAlert>;
  * alert under another name would silence all of them.
  */
 const silenceScope = z.strictObject({
-  clusterId: z.string().nullable(),
-  clusterName: z.string(),
-  datacenter: z.string().nullable(),
+  ...scopeFields,
   alert: silencedAlert.optional(),
 });
 export type SilenceScope = z.infer<typeof silenceScope>;

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { idInput } from "#core/kernel/operations/common-inputs.ts";
+import { datacenterFields } from "#core/kernel/operations/common-outputs.ts";
 import { passwordCharsMax } from "../names.ts";
 import { passwordSchema } from "../users/grant-schemas.ts";
 import { grantView, signInMethods } from "../users/user-schemas.ts";
@@ -17,9 +18,7 @@ export const accountView = z.object({
   role: z.string(),
   grants: z.array(grantView),
   /** Those of the folder role, unless their cluster was removed. */
-  folders: z.array(
-    z.object({ clusterId: z.string(), clusterName: z.string(), datacenter: z.string(), folder: z.string() }),
-  ),
+  folders: z.array(z.object({ ...datacenterFields, folder: z.string() })),
   grantsFrom: z.string(),
   breakGlass: z.boolean(),
   /** How this session started. */
