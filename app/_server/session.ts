@@ -80,7 +80,7 @@ export async function forwardSetCookies(setCookies: string[]): Promise<void> {
         path: cookie.path ?? "/",
         sameSite: "lax",
         secure: cookie.secure ?? false,
-        ...(cookie["max-age"] === undefined ? {} : { maxAge: cookie["max-age"] }),
+        maxAge: cookie["max-age"],
       });
     }
   }

@@ -126,7 +126,7 @@ function CodeStep({ newPassword, onStep, onBack }: Props) {
     const code = String(new FormData(event.currentTarget).get("code") ?? "");
     void attempt.submitStep({
       ...(recovery ? { recoveryCode: code } : { code }),
-      ...(newPassword === undefined ? {} : { newPassword }),
+      newPassword,
     });
   };
   const toggleCodeKind = () => {

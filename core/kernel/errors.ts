@@ -157,8 +157,8 @@ export function revealServerMessage(error: AppError): AppError {
     message,
     retryable,
     cause,
-    ...(retryAfterS === undefined ? {} : { retryAfterS }),
-    ...(field === undefined ? {} : { field }),
+    retryAfterS,
+    field,
   });
   return Object.assign(full, { stack });
 }

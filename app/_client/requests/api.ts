@@ -53,7 +53,7 @@ export async function getJson<T>(path: string, init: GetInit = {}): Promise<T> {
     ...request,
     credentials: "same-origin",
     cache: "no-store",
-    ...(init.signal === undefined ? {} : { signal: init.signal }),
+    signal: init.signal,
   }).catch(async (cause: unknown) => {
     if (cause instanceof DOMException && cause.name === "AbortError") throw cause;
     throw cause instanceof TypeError && (await isProxyRedirecting())
@@ -141,7 +141,7 @@ async function toApiError(response: Response): Promise<ApiError> {
         `Snapkeep responded with ${response.status} ${response.statusText}`.trim(),
       retryable: body.retryable ?? response.status >= 500,
       requestId: body.requestId ?? response.headers.get("x-request-id") ?? "",
-      ...(body.field === undefined ? {} : { field: body.field }),
+      field: body.field,
     },
     response.status,
   );

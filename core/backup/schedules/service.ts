@@ -216,11 +216,12 @@ export function createScheduleService({ store, clusters, health, managed, clock 
 
     async listRuns(input: z.output<typeof runListInput>, reach: Reach): Promise<ScheduleRunPage> {
       const { clusterId, datacenter, cursor, limit } = input;
-      const filter = {
-        ...(clusterId === undefined ? {} : { clusterId }),
-        ...(datacenter === undefined ? {} : { datacenter }),
-      };
-      const runRecords = await store.listRuns(filter, parseTimeCursor(cursor), limit, reach);
+      const runRecords = await store.listRuns(
+        { clusterId, datacenter },
+        parseTimeCursor(cursor),
+        limit,
+        reach,
+      );
       const { rows, nextCursor } = toTimePage(runRecords, limit, ({ dueAt }) => dueAt);
       return { rows: rows.map(toRun), nextCursor };
     },

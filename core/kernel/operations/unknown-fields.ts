@@ -1,11 +1,9 @@
 import type { z } from "zod";
+import { isRecord } from "../collections/is-record.ts";
 import { createFieldError } from "../errors.ts";
 
 /** A request can have thousands of fields, and its error is logged. */
 const namedFieldsMax = 50;
-
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** The paths of all fields that parsing would silently drop, such as `selections.0.onlyMising`. */
 export function listUnknownFields(

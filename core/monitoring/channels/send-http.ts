@@ -57,7 +57,7 @@ export async function sendHttp(
       dispatcher,
       method,
       headers: { "user-agent": "snapkeep", ...(authorization !== null && { authorization }), ...headers },
-      ...(body === undefined ? {} : { body }),
+      body,
       headersTimeout: waitMs,
       bodyTimeout: waitMs,
     });

@@ -44,10 +44,10 @@ function readTlsFiles({
   const caFile = sslrootcert === "system" ? findSystemCaFile() : sslrootcert;
   const ca = readCaFile(caFile);
   return {
-    ...(ca === undefined ? {} : { ca }),
+    ca,
     ...(sslcert === undefined ? {} : { cert: readFileNamedInUrl(sslcert) }),
     ...(sslkey === undefined ? {} : { key: readFileNamedInUrl(sslkey) }),
-    ...(sslpassword === undefined ? {} : { passphrase: sslpassword }),
+    passphrase: sslpassword,
   };
 }
 
