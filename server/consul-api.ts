@@ -105,8 +105,7 @@ async function authenticateCaller(
   { runtime, req, context }: ConsulExchange,
   token: string,
 ): Promise<TicketOwner> {
-  const createUnauthenticatedError = (userMessage: string) =>
-    new AppError({ code: "unauthenticated", userMessage });
+  const createUnauthenticatedError = (userMessage: string) => new AppError("unauthenticated", userMessage);
   if (!/^skt_[\w-]+$/.test(token))
     throw createUnauthenticatedError(
       `${token === "" ? "There is no token" : "This isn't a Snapkeep token"}. Set CONSUL_HTTP_TOKEN to a Snapkeep API token with the backup role.`,
@@ -155,10 +154,10 @@ function parseConsulRequest({ url = "/", headers }: Pick<IncomingMessage, "url" 
 }
 
 const createMalformedQueryError = () =>
-  new AppError({
-    code: "invalid_input",
-    userMessage: "The query of this request is invalid. Separate its parameters with &, and encode ; and %.",
-  });
+  new AppError(
+    "invalid_input",
+    "The query of this request is invalid. Separate its parameters with &, and encode ; and %.",
+  );
 
 /** A request for logs and pages. The rest of a path can be the name of a key, or an ACL token. */
 function describeConsulRequest(method: string, path: string | null): string {

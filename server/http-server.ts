@@ -117,9 +117,9 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
 }
 
 const createActionTooLargeError = () =>
-  new AppError({ code: "too_large", userMessage: "The request is larger than 1 MB. Enter or select less." });
+  new AppError("too_large", "The request is larger than 1 MB. Enter or select less.");
 
-const createNotFoundError = () => new AppError({ code: "not_found", userMessage: "Not found." });
+const createNotFoundError = () => new AppError("not_found", "Not found.");
 
 /** The server has no timeout for bodies, because uploads can take hours. This sets one for small bodies. */
 function limitBodyTime(req: IncomingMessage, res: ServerResponse, bodyMs: number): void {

@@ -8,9 +8,7 @@ type PortSetting = "SNAPKEEP_PORT" | "SNAPKEEP_METRICS_PORT";
 export const listen = (server: Server, env: Env, setting: PortSetting = "SNAPKEEP_PORT"): Promise<void> =>
   new Promise((resolve, reject) => {
     server.once("error", (cause) =>
-      reject(
-        new AppError({ code: "internal", userMessage: describeListenError(cause, env, setting), cause }),
-      ),
+      reject(new AppError("internal", describeListenError(cause, env, setting), { cause })),
     );
     server.listen(env[setting], env.SNAPKEEP_HOST, resolve);
   });

@@ -26,8 +26,7 @@ export async function sendMetrics(
   context: RequestContext,
 ): Promise<void> {
   const caller = await runtime.identifyCaller(toWebHeaders(req), context.address, context.requestId);
-  if (caller === null)
-    throw new AppError({ code: "unauthenticated", userMessage: "An API token is required." });
+  if (caller === null) throw new AppError("unauthenticated", "An API token is required.");
   const { text, contentType } = await runtime.metrics(caller, responseCounts);
   res.writeHead(200, { "Content-Type": contentType, "Cache-Control": "no-store" }).end(text);
 }

@@ -20,10 +20,10 @@ export function assertSameOrigin(req: IncomingMessage, ownOrigin: string | null)
     if (ownOrigin === null ? new URL(origin).host === host : new URL(origin).origin === ownOrigin) return;
   }
   const help = ownOrigin === null ? "Behind a proxy," : `Open Snapkeep at ${ownOrigin}, or`;
-  throw new AppError({
-    code: "forbidden",
-    userMessage: `This request came from a different origin. ${help} set SNAPKEEP_BASE_URL to the URL in the browser's address bar.`,
-  });
+  throw new AppError(
+    "forbidden",
+    `This request came from a different origin. ${help} set SNAPKEEP_BASE_URL to the URL in the browser's address bar.`,
+  );
 }
 
 /**

@@ -14,10 +14,7 @@ export function parseRangeHeader(header: string | undefined, bytes: number): Arc
   const start = from === "" ? Math.max(0, bytes - Number(to)) : Number(from);
   const end = from === "" || to === "" ? bytes - 1 : Math.min(Number(to), bytes - 1);
   if (start > end || start >= bytes) {
-    throw new AppError({
-      code: "range_invalid",
-      userMessage: `The requested range is outside the archive (${bytes} bytes).`,
-    });
+    throw new AppError("range_invalid", `The requested range is outside the archive (${bytes} bytes).`);
   }
   return { start, end };
 }

@@ -42,9 +42,7 @@ export function createRequestLimit({ requestsPerMinute, findCredentialOwner }: R
       } catch (refused) {
         if (!(refused instanceof RateLimiterRes)) throw refused;
         const waitS = Math.max(1, Math.ceil(refused.msBeforeNext / 1_000));
-        throw new AppError({
-          code: "rate_limited",
-          userMessage: `Too many requests. Try again in ${waitS} s.`,
+        throw new AppError("rate_limited", `Too many requests. Try again in ${waitS} s.`, {
           retryable: true,
           retryAfterS: waitS,
         });

@@ -29,13 +29,12 @@ const isPage = ({ method, headers }: IncomingMessage): boolean =>
 const isReadRequest = ({ method }: IncomingMessage): boolean => method === "GET" || method === "HEAD";
 
 const createUnavailableError = (userMessage: string) =>
-  new AppError({ code: "stopping", userMessage, retryable: true, retryAfterS });
+  new AppError("stopping", userMessage, { retryable: true, retryAfterS });
 const createInterruptedError = () =>
-  new AppError({
-    code: "outcome_unknown",
-    userMessage:
-      "The active Snapkeep instance stopped before it responded. Check whether the change was made.",
-  });
+  new AppError(
+    "outcome_unknown",
+    "The active Snapkeep instance stopped before it responded. Check whether the change was made.",
+  );
 
 function sendWaitingPage(res: ServerResponse, reason: string): void {
   res.writeHead(503, {

@@ -347,7 +347,7 @@ describe("an upload that is interrupted", () => {
   it("because the store failed shows the reason in the browser, even while data is being sent", async () => {
     const bytes = 8_000_000;
     const { url, snapshotId } = await begin({ bytes });
-    hold.fail(new AppError({ code: "storage_failed", userMessage: "The disk is on fire." }));
+    hold.fail(new AppError("storage_failed", "The disk is on fire."));
     const answer = await exchangeRaw(`${server.origin}${url}`, {
       method: "PUT",
       headers: { ...headers(), "Content-Length": String(bytes) },

@@ -18,7 +18,7 @@ export function serveEndpoint(request: Request): Promise<Response> {
   return runWithProblemResponse(async (context) => {
     // Before looking for the endpoint, so that unauthenticated callers can't find out which exist.
     const caller = await resolveApiCaller(context.address, context.requestId);
-    if (caller === null) throw new AppError({ code: "unauthenticated", userMessage: "Sign in to continue." });
+    if (caller === null) throw new AppError("unauthenticated", "Sign in to continue.");
     await recordSessionActivity(caller);
     const runtime = getRuntime();
     const { pathname, searchParams } = new URL(request.url);

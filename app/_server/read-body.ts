@@ -43,10 +43,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-const createTooLargeError = () =>
-  new AppError({ code: "too_large", userMessage: "The request body is larger than 256 KB." });
-const createNotAnObjectError = () =>
-  new AppError({ code: "invalid_input", userMessage: "The request body must be a JSON object." });
+const createTooLargeError = () => new AppError("too_large", "The request body is larger than 256 KB.");
+const createNotAnObjectError = () => new AppError("invalid_input", "The request body must be a JSON object.");
 /** A browser hangs up when its user leaves the page, which is no fault of Snapkeep. */
-const createAbortedBodyError = () =>
-  new AppError({ code: "invalid_input", userMessage: "The request body is incomplete." });
+const createAbortedBodyError = () => new AppError("invalid_input", "The request body is incomplete.");

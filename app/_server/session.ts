@@ -90,7 +90,7 @@ export async function forwardSetCookies(setCookies: string[]): Promise<void> {
 export async function requireCaller() {
   const caller = await getCurrentCaller();
   if (caller !== null && !lacksTwoFactor(caller)) return caller;
-  throw new AppError({ code: "unauthenticated", userMessage: "Sign in to continue." });
+  throw new AppError("unauthenticated", "Sign in to continue.");
 }
 
 /** The JSON response to a sign-in, with the cookies of the session. */

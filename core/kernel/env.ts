@@ -367,7 +367,7 @@ function assertNoMisspeltVariables(source: Variables): void {
 }
 
 const createInvalidEnvError = (lines: string[]): AppError =>
-  new AppError({ code: "invalid_input", userMessage: `Invalid environment variables: ${lines.join("; ")}.` });
+  new AppError("invalid_input", `Invalid environment variables: ${lines.join("; ")}.`);
 
 const hasRehearsalMarkerFile = (source: Variables): boolean =>
   existsSync(

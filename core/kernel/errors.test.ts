@@ -53,9 +53,7 @@ describe("the table of errors", () => {
 
 describe("an AppError", () => {
   it("is sent with its message for users, its field, whether to retry, and the request ID", () => {
-    const error = new AppError({
-      code: "conflict",
-      userMessage: "A cluster named a already exists.",
+    const error = new AppError("conflict", "A cluster named a already exists.", {
       message: "unique constraint Cluster.name",
       field: "name",
       retryable: true,
@@ -90,7 +88,7 @@ describe("an AppError", () => {
 });
 
 it("users see the error of the work, also if two releases then fail", async () => {
-  const workError = new AppError({ code: "storage_full", userMessage: "The disk is full." });
+  const workError = new AppError("storage_full", "The disk is full.");
   async function work(): Promise<void> {
     await using _file = deferAsync(() => Promise.reject(new Error("can't close")));
     using _lock = defer(() => {

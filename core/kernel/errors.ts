@@ -77,12 +77,7 @@ export type ErrorReason =
   | "copy_differs"
   | "no_matching_key";
 
-export type AppErrorInit = {
-  code: ErrorCode;
-  /**
-   * A sentence for the user: what failed, in Consul's own words if Consul responded. Never contains a secret.
-   */
-  userMessage: string;
+type AppErrorOptions = {
   /** Another server's words without secrets, for administrators and the log. `createRedactedRemoteError` sets it. */
   said?: string;
   /** For the log only; defaults to the full text. */
@@ -115,24 +110,25 @@ export class AppError extends Error {
   readonly retryAfterS: number | undefined;
   readonly field: string | undefined;
   readonly reason: ErrorReason | undefined;
-  readonly response: AppErrorInit["response"];
+  readonly response: AppErrorOptions["response"];
   readonly [brand] = true;
 
-  constructor(init: AppErrorInit) {
+  /** @param userMessage what failed, in Consul's own words if Consul responded. It never contains a secret. */
+  constructor(code: ErrorCode, userMessage: string, options: AppErrorOptions = {}) {
     super(
-      init.message ?? formatFullMessage(init),
-      init.cause === undefined ? undefined : { cause: init.cause },
+      options.message ?? formatFullMessage({ userMessage, said: options.said }),
+      options.cause === undefined ? undefined : { cause: options.cause },
     );
     this.name = "AppError";
-    this.code = init.code;
-    this.userMessage = init.userMessage;
-    this.said = init.said ?? "";
-    this.retryable = init.retryable ?? false;
-    this.isPublic = init.isPublic ?? false;
-    this.retryAfterS = init.retryAfterS;
-    this.field = init.field;
-    this.reason = init.reason;
-    this.response = init.response;
+    this.code = code;
+    this.userMessage = userMessage;
+    this.said = options.said ?? "";
+    this.retryable = options.retryable ?? false;
+    this.isPublic = options.isPublic ?? false;
+    this.retryAfterS = options.retryAfterS;
+    this.field = options.field;
+    this.reason = options.reason;
+    this.response = options.response;
   }
 }
 
@@ -140,7 +136,10 @@ export class AppError extends Error {
 export function formatFullMessage({
   userMessage,
   said = "",
-}: Pick<AppErrorInit, "userMessage" | "said">): string {
+}: {
+  userMessage: string;
+  said?: string;
+}): string {
   return said === "" ? userMessage : `${userMessage.replace(/\.$/, "")}: ${ensureFullStop(said)}`;
 }
 
@@ -151,9 +150,7 @@ export function formatFullMessage({
 export function revealServerMessage(error: AppError): AppError {
   if (error.said === "") return error;
   const { code, message, retryable, retryAfterS, field, cause, stack } = error;
-  const full = new AppError({
-    code,
-    userMessage: formatFullMessage(error),
+  const full = new AppError(code, formatFullMessage(error), {
     message,
     retryable,
     cause,
@@ -202,16 +199,16 @@ export function createNotFoundError(kind: string): AppError {
 
 /** The current state doesn't allow the operation. The message says why. */
 export function createConflictError(userMessage: string): AppError {
-  return new AppError({ code: "conflict", userMessage });
+  return new AppError("conflict", userMessage);
 }
 
 /** @param field the invalid input field, for forms */
 export const createFieldError = (field: string, userMessage: string): AppError =>
-  new AppError({ code: "invalid_input", field, userMessage });
+  new AppError("invalid_input", userMessage, { field });
 
 /** A refusal whose text has nothing but what the caller has sent or may know. */
 export const createPublicError = (code: ErrorCode, userMessage: string): AppError =>
-  new AppError({ code, userMessage, isPublic: true });
+  new AppError(code, userMessage, { isPublic: true });
 
 /** For `.catch` of a lookup whose object may have been deleted. Throws every other error again. */
 export function nullIfNotFound(error: unknown): null {
@@ -231,12 +228,7 @@ const internalErrorText = "Internal error. Search Snapkeep's log for this reques
 export function toAppError(thrown: unknown): AppError {
   const error = findWorkError(thrown);
   if (isAppError(error)) return error;
-  return new AppError({
-    code: "internal",
-    userMessage: internalErrorText,
-    message: toErrorMessage(error),
-    cause: error,
-  });
+  return new AppError("internal", internalErrorText, { message: toErrorMessage(error), cause: error });
 }
 
 /** The error as sent to browsers and API clients. */

@@ -50,7 +50,7 @@ describe("nothing secret is in a log line", () => {
     const { log, lines } = listen();
     const cause = Object.assign(new Error("refused"), { token: secret, headers: { authorization: secret } });
     log.error({ err: cause }, "failed");
-    log.error({ err: new AppError({ code: "internal", userMessage: "wrong", cause }) }, "failed");
+    log.error({ err: new AppError("internal", "wrong", { cause }) }, "failed");
     for (const line of lines) expect(line).not.toContain(secret);
     expect(lines[1]).toContain("refused");
   });

@@ -15,7 +15,7 @@ type Options = {
 
 /** The reason with which a stop aborts work that can be repeated. */
 export const createStoppingError = (): AppError =>
-  new AppError({ code: "stopping", userMessage: "Snapkeep stopped before this finished.", retryable: true });
+  new AppError("stopping", "Snapkeep stopped before this finished.", { retryable: true });
 
 export const isAbandoned = (error: unknown): boolean => isAppError(error, "stopping");
 

@@ -34,10 +34,10 @@ export function defineStoredJson<Schema extends z.ZodType>(name: string, schema:
     read(text: string): Value {
       const parsed = parse(text);
       if (parsed !== null) return parsed.data;
-      throw new AppError({
-        code: "storage_failed",
-        userMessage: `Snapkeep can't read ${name}. The stored value is damaged, or another version wrote it.`,
-      });
+      throw new AppError(
+        "storage_failed",
+        `Snapkeep can't read ${name}. The stored value is damaged, or another version wrote it.`,
+      );
     },
 
     /** @param fallback replaces an absent or unreadable value. It must delete nothing and grant nothing. */

@@ -25,9 +25,7 @@ export const hangBelow = (folder: string): (() => void) => blockAt(path.join(fol
 
 /** The failure of a folder that has hung for a minute, for tables that can't wait that long. */
 export const noResponse = (): Promise<never> =>
-  Promise.reject(
-    new AppError({ code: "storage_failed", reason: "no_response", userMessage: "It doesn't respond." }),
-  );
+  Promise.reject(new AppError("storage_failed", "It doesn't respond.", { reason: "no_response" }));
 
 /**
  * Runs the work while a folder has this mode. Root can read everything, so it becomes another user meanwhile.

@@ -142,7 +142,7 @@ class ServerLine {
     else {
       // Only the log has the cause of an internal error.
       const cause = message.code === "internal" ? this.output.slice(-4_000) : undefined;
-      waiting?.reject(new AppError({ code: toCode(message.code), userMessage: message.text, cause }));
+      waiting?.reject(new AppError(toCode(message.code), message.text, { cause }));
     }
   }
 }

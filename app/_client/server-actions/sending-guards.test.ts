@@ -7,8 +7,7 @@ import { awaitActionResponse } from "./sending.ts";
 
 const mutate = (mutationFn: () => Promise<unknown>) =>
   new MutationObserver(createQueryClient(), { mutationFn }).mutate();
-const refused = (code: ErrorCode) =>
-  new Error(toHttpProblem(new AppError({ code, userMessage: "The reason." }), "q-1").body);
+const refused = (code: ErrorCode) => new Error(toHttpProblem(new AppError(code, "The reason."), "q-1").body);
 const goTo = (pathname: string) => vi.stubGlobal("location", { pathname });
 
 beforeEach(() => {

@@ -112,7 +112,7 @@ describe("an object in a destination", () => {
 
   it.each([
     [createConflictError("Locked."), "ok"],
-    [new AppError({ code: "storage_failed", userMessage: "Denied." }), "storage_failed: Denied."],
+    [new AppError("storage_failed", "Denied."), "storage_failed: Denied."],
     [Object.assign(new Error("broken"), { code: "conflict" }), "fault: Error: broken"],
   ])("that a connection test can't delete (%s) ends the test with: %s", async (error, result) => {
     const endTrial = () => Promise.reject(error);
@@ -132,7 +132,7 @@ describe("reading a copy", () => {
         })(),
       ),
   });
-  const failure = (code: AppError["code"]) => failing(new AppError({ code, userMessage: "Failed." }));
+  const failure = (code: AppError["code"]) => failing(new AppError(code, "Failed."));
 
   it.each<[string, (fixture: DeletionFixture) => unknown, string]>([
     ["is intact", () => null, "good"],

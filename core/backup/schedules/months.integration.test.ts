@@ -90,8 +90,7 @@ async function live(schedules: readonly SnapshotScheduleRecord[], begin: number,
           })),
       },
       take: async ({ datacenter }) => {
-        if (isIn("outage"))
-          throw new AppError({ code: "consul_unreachable", userMessage: "Nobody answers." });
+        if (isIn("outage")) throw new AppError("consul_unreachable", "Nobody answers.");
         const id = `${datacenter}@${nowMs}`;
         if (isIn("slow"))
           await new Promise<void>((resolve) =>

@@ -44,8 +44,7 @@ export type ChosenBackup = {
   lines: readonly string[];
 };
 
-const createInvalidInputError = (userMessage: string): AppError =>
-  new AppError({ code: "invalid_input", userMessage });
+const createInvalidInputError = (userMessage: string): AppError => new AppError("invalid_input", userMessage);
 
 /**
  * Chooses among the backups in a destination. `restore` writes the latest whole one that matches the choice.

@@ -35,5 +35,5 @@ export async function findBackups(configs: readonly DriverConfig[], targets: Tar
     "Check the folder or prefix: it must be the same as the destination's.",
     ...(hiddenFault === null ? [] : [hiddenFault]),
   ];
-  throw new AppError({ code: "not_found", userMessage: sentences.join(" ") });
+  throw new AppError("not_found", sentences.join(" "));
 }

@@ -198,7 +198,7 @@ async function restoreChosen(backupChange: BackupChange) {
   const { backup } = await restoreIntoDataFolder({ env, withArchives: false }, (newFiles) => {
     const write: NewFiles["write"] = async (name, content) => {
       const sum = await newFiles.write(name, content);
-      if (name === writeFault?.[0]) throw new AppError({ code: writeFault[1], userMessage: "It failed." });
+      if (name === writeFault?.[0]) throw new AppError(writeFault[1], "It failed.");
       return sum;
     };
     return chosen.restore({ ...newFiles, write });

@@ -98,12 +98,12 @@ async function* readBackupEntries(file: string, onBytes: (bytes: number) => void
   } catch (cause) {
     if (!(cause instanceof Error && "syscall" in cause)) throw cause;
     const userMessage = `Can't read ${file}: ${cause.message}.`;
-    throw new AppError({ code: "invalid_input", userMessage, cause });
+    throw new AppError("invalid_input", userMessage, { cause });
   }
 }
 
 const createInvalidBackupError = (file: string, why: string): AppError =>
-  new AppError({
-    code: "invalid_input",
-    userMessage: `${file} is damaged or isn't a Snapkeep backup: ${why}. Nothing was restored.`,
-  });
+  new AppError(
+    "invalid_input",
+    `${file} is damaged or isn't a Snapkeep backup: ${why}. Nothing was restored.`,
+  );

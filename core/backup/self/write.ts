@@ -60,20 +60,17 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
       `This installation uses PostgreSQL. Back up the database with pg_dump, and the data folder ${dataFolder} as files.`,
     );
   if (!existsSync(path.join(dataFolder, databaseName)))
-    throw new AppError({
-      code: "not_found",
-      userMessage: `No Snapkeep data in ${dataFolder}. Set SNAPKEEP_DATA to the data folder.`,
-    });
+    throw new AppError(
+      "not_found",
+      `No Snapkeep data in ${dataFolder}. Set SNAPKEEP_DATA to the data folder.`,
+    );
   if ((await stat(file).catch(() => null))?.isDirectory())
-    throw new AppError({
-      code: "invalid_input",
-      userMessage: `${file} is a folder. Enter a file name.`,
-    });
+    throw new AppError("invalid_input", `${file} is a folder. Enter a file name.`);
   if (!existsSync(path.dirname(file)))
-    throw new AppError({
-      code: "storage_failed",
-      userMessage: `The folder ${path.dirname(file)} doesn't exist, or this user can't reach it. Create or mount it first.`,
-    });
+    throw new AppError(
+      "storage_failed",
+      `The folder ${path.dirname(file)} doesn't exist, or this user can't reach it. Create or mount it first.`,
+    );
   const unlock = lockBackup(path.join(dataFolder, "backup.lock"));
   const partial = `${file}.partial`;
   const copy = `${file}.records`;
@@ -127,10 +124,10 @@ async function addBackupContents(tar: TarFile, { env, dataFolder, copy, withArch
   const missingCount = absentIds.filter((id) => !remoteOnly.has(id)).length;
   // Usually a disk that isn't mounted.
   if (missingCount > 0 && absentIds.length === stored.size)
-    throw new AppError({
-      code: "not_found",
-      userMessage: `${folder} contains none of the stored archives. Mount its disk, set SNAPKEEP_ARCHIVES as for the server, or use --without-archives.`,
-    });
+    throw new AppError(
+      "not_found",
+      `${folder} contains none of the stored archives. Mount its disk, set SNAPKEEP_ARCHIVES as for the server, or use --without-archives.`,
+    );
 
   const hasKey =
     keyMark === null

@@ -236,12 +236,11 @@ export function createNewSnapshots(deps: {
         fingerprintKey,
       };
       // The result if Snapkeep stops before it can save the end. It must not report a success.
-      let result: string | AppError = new AppError({
-        code: "stopping",
-        userMessage:
-          "Snapkeep stopped before it could save the result of the upload. Check the snapshot list.",
-        retryable: true,
-      });
+      let result: string | AppError = new AppError(
+        "stopping",
+        "Snapkeep stopped before it could save the result of the upload. Check the snapshot list.",
+        { retryable: true },
+      );
       const job = jobs.start(id, {
         progress: createTransferProgress(clock, context.bytes),
         run: async (job) => {

@@ -219,12 +219,11 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
       const oldest = times.at(-1);
       if (times.length < savesPerHourMax || oldest === undefined) return;
       const waitS = Math.max(1, Math.ceil((oldest.getTime() - since.getTime()) / 1_000));
-      throw new AppError({
-        code: "rate_limited",
-        userMessage: `${by.name} took ${savesPerHourMax} snapshots of ${dc.datacenter} within an hour. Try again in ${waitS} s.`,
-        retryable: true,
-        retryAfterS: waitS,
-      });
+      throw new AppError(
+        "rate_limited",
+        `${by.name} took ${savesPerHourMax} snapshots of ${dc.datacenter} within an hour. Try again in ${waitS} s.`,
+        { retryable: true, retryAfterS: waitS },
+      );
     },
 
     repairArchive,

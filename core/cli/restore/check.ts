@@ -47,7 +47,7 @@ function examineWithScratchFile(
     async take(token: string | undefined, signal: AbortSignal): Promise<void> {
       const { meta } = await fetchSnapshotToFile(target, file, token, signal);
       if (areDisjointServerIds(serverIds, extractServerIds(meta)))
-        throw new AppError({ code: "conflict", reason: "other_servers", userMessage: otherServersText });
+        throw new AppError("conflict", otherServersText, { reason: "other_servers" });
     },
     open: async () => openFileStream(file),
     remove: () => rm(file, { force: true }),
@@ -89,6 +89,6 @@ async function* explainReadErrors(source: AsyncIterable<Buffer>): AsyncGenerator
     yield* source;
   } catch (error) {
     const reason = toErrorMessage(error);
-    throw new AppError({ code: "not_found", userMessage: `Can't read the file: ${reason}`, cause: error });
+    throw new AppError("not_found", `Can't read the file: ${reason}`, { cause: error });
   }
 }

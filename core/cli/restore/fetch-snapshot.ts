@@ -78,16 +78,15 @@ async function* writeThrough(
 }
 
 function toWriteError(file: string, cause: unknown): AppError {
-  return new AppError({ code: "storage_failed", userMessage: describeUnwritableFile(file, cause), cause });
+  return new AppError("storage_failed", describeUnwritableFile(file, cause), { cause });
 }
 
 function toDamageError(report: VerifyReport): AppError {
   const firstFinding = report.findings[0];
   const text = firstFinding?.text ?? "it failed verification.";
-  return new AppError({
-    code: "consul_broken_stream",
-    userMessage:
-      firstFinding?.code === "APPENDED_TEXT" ? text : `Consul sent an incomplete or damaged archive: ${text}`,
-    retryable: true,
-  });
+  return new AppError(
+    "consul_broken_stream",
+    firstFinding?.code === "APPENDED_TEXT" ? text : `Consul sent an incomplete or damaged archive: ${text}`,
+    { retryable: true },
+  );
 }

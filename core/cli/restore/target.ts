@@ -53,7 +53,7 @@ export async function connectAndCheckRestoreTarget(
   );
   const datacenter = dcName ?? agent.datacenter;
   const leader = await readLeader(client, datacenter);
-  if (leader === null) throw new AppError({ code: "consul_no_leader", userMessage: noLeaderText });
+  if (leader === null) throw new AppError("consul_no_leader", noLeaderText);
   if (agent.datacenter !== datacenter)
     await assertRoutedToDatacenter(
       { client, address, datacenter },
@@ -87,17 +87,13 @@ async function assertMayRestore(client: ConsulClient): Promise<void> {
   const isAllowed = await readHasPermission(client, { resource: "acl", access: "write" }).catch(
     nullIfExpected,
   );
-  if (isAllowed === false)
-    throw new AppError({ code: "consul_denied", userMessage: `Permission denied. ${tokenHelp}` });
+  if (isAllowed === false) throw new AppError("consul_denied", `Permission denied. ${tokenHelp}`);
 }
 
 async function assertAcceptsWrites(client: ConsulClient, datacenter: string): Promise<void> {
   const restriction = await findWriteRestriction(client, { datacenter });
   if (restriction !== null)
-    throw new AppError({
-      code: "consul_error",
-      userMessage: `${restriction.title}. ${restriction.detail} ${restriction.todo}`,
-    });
+    throw new AppError("consul_error", `${restriction.title}. ${restriction.detail} ${restriction.todo}`);
 }
 
 /** Adds what the token needs. Consul before 1.12 only says that it denies the request. */
@@ -107,7 +103,7 @@ async function explainDenial(error: unknown, client: ConsulClient, hasToken: boo
     ? `${tokenHelp} It also needs agent:read.`
     : `ACLs are enabled, but no token is set. Set CONSUL_HTTP_TOKEN to a management token. ${ensureFullStop(describeFirstTokenHelp(await tryReadPrimaryIfSecondary(client, "")))}`;
   const userMessage = `${ensureFullStop(error.userMessage)} ${help}`;
-  return new AppError({ code: error.code, userMessage, cause: error });
+  return new AppError(error.code, userMessage, { cause: error });
 }
 
 function connectFromEnv(): { env: Env; client: ConsulClient; hasToken: boolean } {

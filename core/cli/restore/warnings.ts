@@ -61,10 +61,7 @@ export const formatRestoreWarning = ({ title, detail, todo }: RestoreWarning): s
 export function assertNoBlockers(lines: readonly PreflightCheckResult[]): void {
   const blockers = lines.filter(({ result }) => result === "block");
   if (blockers.length > 0)
-    throw new AppError({
-      code: "archive_invalid",
-      userMessage: escapeForTerminal(blockers.map(formatRestoreWarning).join(" ")),
-    });
+    throw new AppError("archive_invalid", escapeForTerminal(blockers.map(formatRestoreWarning).join(" ")));
 }
 
 /**

@@ -54,6 +54,6 @@ export async function renameWithoutOverwrite(from: string, to: string): Promise<
       },
     )
     .catch((cause: unknown) => {
-      throw new AppError({ code: "storage_failed", userMessage: describeUnwritableFile(to, cause), cause });
+      throw new AppError("storage_failed", describeUnwritableFile(to, cause), { cause });
     });
 }

@@ -145,10 +145,10 @@ export function createConsulClient(
     // sign-in responds with 200 and a page.
     if (status !== 200 || extractHtmlTitle(text) !== null)
       throw toConsulResponseError(toRefusal(response, text, options.token));
-    throw new AppError({
-      code: "consul_error",
-      userMessage: `${address.text} doesn't seem to be Consul: the response to ${path} isn't JSON.`,
-    });
+    throw new AppError(
+      "consul_error",
+      `${address.text} doesn't seem to be Consul: the response to ${path} isn't JSON.`,
+    );
   }
 
   /** A restarted server asks for an ACL bootstrap, as a new one does, until a leader makes it load its tokens. */
@@ -163,7 +163,7 @@ export function createConsulClient(
     if (status === null) return failure;
     if (status.hasLeader || status.peers.length === 0)
       return explainRefusal(refusal, createAddressQuery(address), path);
-    return new AppError({ code: "consul_no_leader", userMessage: restartedText, retryable: true });
+    return new AppError("consul_no_leader", restartedText, { retryable: true });
   }
 
   /** Resolves with the unread body of a response with 200 or 404. */

@@ -48,5 +48,5 @@ export function toDamageErrorIfCorrupt(file: string, error: unknown): unknown {
   const message = error instanceof Error ? error.message : "";
   const fault = /database disk image is malformed|file is not a database/.exec(message)?.[0];
   if (fault === undefined || error instanceof AppError) return error;
-  return new AppError({ code: "conflict", userMessage: describeDamagedDatabase(file, fault), cause: error });
+  return new AppError("conflict", describeDamagedDatabase(file, fault), { cause: error });
 }

@@ -34,11 +34,11 @@ export function copyOpenDatabase(db: Sqlite.Database, to: string): void {
   } catch (cause) {
     rmSync(partial, { force: true });
     if (!isSqliteDamaged(cause)) throw toFileOpenError(to, cause);
-    throw new AppError({
-      code: "conflict",
-      userMessage: `${db.name} is damaged and can't be copied (${toErrorMessage(cause)}). Restore a backup.`,
-      cause,
-    });
+    throw new AppError(
+      "conflict",
+      `${db.name} is damaged and can't be copied (${toErrorMessage(cause)}). Restore a backup.`,
+      { cause },
+    );
   }
 }
 

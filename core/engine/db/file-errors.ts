@@ -13,23 +13,23 @@ export const isSqliteDamaged = (cause: unknown): boolean =>
 /** Explains why a file in the data folder can't be used, except for locks and damage. */
 export function toFileOpenError(file: string, cause: unknown): AppError {
   if (isDiskFull(file, cause))
-    return new AppError({
-      code: "storage_full",
-      userMessage: `Can't write ${path.basename(file)}: the disk of ${path.dirname(file)} is full. Free up space, then try again.`,
-      cause,
-    });
-  return new AppError({
-    code: "storage_failed",
-    userMessage: `Can't open ${file}: ${toErrorMessage(cause)}.${describeWrongOwner(file)}`,
-    cause,
-  });
+    return new AppError(
+      "storage_full",
+      `Can't write ${path.basename(file)}: the disk of ${path.dirname(file)} is full. Free up space, then try again.`,
+      { cause },
+    );
+  return new AppError(
+    "storage_failed",
+    `Can't open ${file}: ${toErrorMessage(cause)}.${describeWrongOwner(file)}`,
+    { cause },
+  );
 }
 
 /** Explains a statement that has failed on a full disk; null for other errors. Prisma only keeps SQLite's words. */
 export function toDatabaseFullError(cause: unknown): AppError | null {
   if (isAppError(cause) || !toErrorMessage(cause).includes("database or disk is full")) return null;
   const userMessage = "The disk of Snapkeep's database is full. Free up space, then try again.";
-  return new AppError({ code: "storage_full", userMessage, cause });
+  return new AppError("storage_full", userMessage, { cause });
 }
 
 /** SQLite reports some of these as disk errors, for example if its log can't grow. */

@@ -54,9 +54,7 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
     while (!(await tryCheckpointAndBeginRead())) {
       attempts += 1;
       if (attempts === attemptsMax)
-        throw new AppError({
-          code: "conflict",
-          userMessage: "Another program keeps reading Snapkeep's database.",
+        throw new AppError("conflict", "Another program keeps reading Snapkeep's database.", {
           retryable: true,
         });
       await sleep(50 * attempts);

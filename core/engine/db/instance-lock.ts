@@ -22,11 +22,11 @@ export function lockInstance(file: string): () => void {
   } catch (cause) {
     db?.close();
     if (!isSqliteLocked(cause)) throw toFileOpenError(file, cause);
-    throw new AppError({
-      code: "conflict",
-      userMessage: `Another Snapkeep process is using this data folder (${file} is locked). Stop it first, or set SNAPKEEP_DATA to another folder.`,
-      cause,
-    });
+    throw new AppError(
+      "conflict",
+      `Another Snapkeep process is using this data folder (${file} is locked). Stop it first, or set SNAPKEEP_DATA to another folder.`,
+      { cause },
+    );
   }
   return () => db.close();
 }

@@ -59,11 +59,11 @@ export function finishKeyFileRotation(dataFolder: string, storedKeyMark: string 
   } catch (cause) {
     // Another process has moved it.
     if (readKeyFileMark(file) === storedKeyMark) return;
-    throw new AppError({
-      code: "storage_failed",
-      userMessage: `The instance key was rotated, but ${file} can't be replaced. Put the contents of ${next} into it, then delete ${next}.`,
-      cause,
-    });
+    throw new AppError(
+      "storage_failed",
+      `The instance key was rotated, but ${file} can't be replaced. Put the contents of ${next} into it, then delete ${next}.`,
+      { cause },
+    );
   }
 }
 

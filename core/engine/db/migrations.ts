@@ -114,11 +114,11 @@ function prepareForMigrations(db: Sqlite.Database, file: string): void {
     db.exec(migrationsTable);
   } catch (cause) {
     if (!isSqliteDamaged(cause)) throw toFileOpenError(file, cause);
-    throw new AppError({
-      code: "conflict",
-      userMessage: `${file} is damaged or isn't a Snapkeep database (${toErrorMessage(cause)}). Stop Snapkeep, rename this file, and restore a backup with snapkeep backup --restore.`,
-      cause,
-    });
+    throw new AppError(
+      "conflict",
+      `${file} is damaged or isn't a Snapkeep database (${toErrorMessage(cause)}). Stop Snapkeep, rename this file, and restore a backup with snapkeep backup --restore.`,
+      { cause },
+    );
   }
 }
 
@@ -156,10 +156,10 @@ function applyPendingMigrations(db: Sqlite.Database, pending: Migration[], copy:
     applyPending.immediate();
   } catch (cause) {
     const copyNote = copy === null ? "" : ` There is a copy at ${copy}.`;
-    throw new AppError({
-      code: "conflict",
-      userMessage: `Migration ${current} failed: ${toErrorMessage(cause)}. The database was not changed.${copyNote}`,
-      cause,
-    });
+    throw new AppError(
+      "conflict",
+      `Migration ${current} failed: ${toErrorMessage(cause)}. The database was not changed.${copyNote}`,
+      { cause },
+    );
   }
 }

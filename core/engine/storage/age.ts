@@ -95,7 +95,7 @@ function findHeaderEnd(bytes: Buffer): number | null {
 }
 
 const createDecryptionError = (why: string): AppError =>
-  new AppError({ code: "archive_invalid", userMessage: `Can't decrypt the copy: ${why}.` });
+  new AppError("archive_invalid", `Can't decrypt the copy: ${why}.`);
 
 /** Decrypts with whichever identity (`AGE-SECRET-KEY-1…`) matches. Only returns authenticated data. */
 export async function* decrypt(
@@ -143,13 +143,11 @@ async function decryptFileKey(header: Buffer, identities: readonly string[]): Pr
     for (const identity of identities) decrypter.addIdentity(identity);
   } catch {
     // The library's error quotes the key.
-    throw new AppError({ code: "invalid_input", userMessage: "The recovery key is mistyped or incomplete." });
+    throw new AppError("invalid_input", "The recovery key is mistyped or incomplete.");
   }
   return decrypter.decryptHeader(header).catch((cause: unknown) => {
-    throw new AppError({
-      code: "conflict",
+    throw new AppError("conflict", "Can't decrypt the copy: no matching key.", {
       reason: "no_matching_key",
-      userMessage: "Can't decrypt the copy: no matching key.",
       cause,
     });
   });

@@ -48,10 +48,7 @@ export function parseDestinationAddress(
   const configs = readings.filter((reading) => reading.fault === null).map(({ data }) => data);
   const fault = readings[0]?.fault;
   if (configs.length > 0 || !fault) return configs;
-  throw new AppError({
-    code: "invalid_input",
-    userMessage: `${address}: ${ensureFullStop(describeInputFault(fault))}`,
-  });
+  throw new AppError("invalid_input", `${address}: ${ensureFullStop(describeInputFault(fault))}`);
 }
 
 /** The first name of a path, and everything after its slash. */

@@ -47,7 +47,7 @@ export const describeUnresponsiveFolder = (folder: string): string | null =>
 export const isNoResponse = (error: unknown): boolean => isAppError(error) && error.reason === "no_response";
 
 const createNoResponseError = (userMessage: string): AppError =>
-  new AppError({ code: "storage_failed", reason: "no_response", retryable: true, userMessage });
+  new AppError("storage_failed", userMessage, { reason: "no_response", retryable: true });
 
 /** Whether a call has blocked its thread for a second or more. */
 export const isAnyFolderBlocked = (): boolean =>

@@ -14,16 +14,8 @@ function toFolderError(error: unknown, root: string): unknown {
   const fault = error as NodeJS.ErrnoException;
   if (fault.errno === undefined) return error;
   if (isOutOfSpace(error))
-    return new AppError({
-      code: "storage_full",
-      userMessage: `No disk space left in ${root}.`,
-      cause: error,
-    });
-  return new AppError({
-    code: "storage_failed",
-    userMessage: describeFolderFault(fault, root),
-    cause: error,
-  });
+    return new AppError("storage_full", `No disk space left in ${root}.`, { cause: error });
+  return new AppError("storage_failed", describeFolderFault(fault, root), { cause: error });
 }
 
 function describeFolderFault(fault: NodeJS.ErrnoException, root: string): string {
@@ -51,12 +43,12 @@ export function createFolderDriver(root: string, signal: AbortSignal): Removable
       .catch(nullIfMissing)
       .catch(throwFolderError);
     if (stats?.isDirectory()) return;
-    throw new AppError({
-      code: "storage_failed",
-      userMessage: stats
+    throw new AppError(
+      "storage_failed",
+      stats
         ? `${root} isn't a folder.`
         : `${root} doesn't exist. Check that it is mounted. Snapkeep doesn't create this folder.`,
-    });
+    );
   }
   const throwFolderError = (error: unknown): never => {
     throw toFolderError(error, root);

@@ -111,8 +111,8 @@ function createUnverifiedError(
 ) {
   const side = reports.findIndex((report) => !report.ok);
   const text = reports[side]?.findings[0]?.text ?? "it is incomplete";
-  return new AppError({
-    code: "archive_invalid",
-    userMessage: `The archive of ${side === 0 ? "A" : "B"} no longer passes verification: ${text}`,
-  });
+  return new AppError(
+    "archive_invalid",
+    `The archive of ${side === 0 ? "A" : "B"} no longer passes verification: ${text}`,
+  );
 }

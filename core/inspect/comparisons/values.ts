@@ -38,7 +38,7 @@ export function createValueComparer(contents: ContentsService) {
       const before = await contents.readKeyValue(a, keyId, disclosure);
       const after = await contents.readKeyValue(b, keyId, disclosure);
       if (before === null && after === null)
-        throw new AppError({ code: "not_found", userMessage: "Neither snapshot contains this key." });
+        throw new AppError("not_found", "Neither snapshot contains this key.");
       const namespaces = [before, after]
         .filter((side) => side !== null)
         .map((side) => formatNamespace(side.entry));
@@ -67,7 +67,7 @@ export function createValueComparer(contents: ContentsService) {
       const before = await readRecordFields(a, identity);
       const after = await readRecordFields(b, identityNow);
       if (before === null && after === null)
-        throw new AppError({ code: "not_found", userMessage: "Neither snapshot contains this record." });
+        throw new AppError("not_found", "Neither snapshot contains this record.");
       const differences = diffRecordFields(before ?? {}, after ?? {}, { kind, identity });
       return { fields: differences.map(toFieldDifference) };
     },

@@ -139,7 +139,7 @@ export async function readArchivedRecord(
 async function readRecords(archive: StoredArchive, positions: readonly RecordPosition[]) {
   if (positions.length === 0) return [];
   if (positions.some(({ bytes }) => bytes > readBytesMax)) {
-    throw new AppError({ code: "too_large", userMessage: "This record is too large to display." });
+    throw new AppError("too_large", "This record is too large to display.");
   }
   try {
     const buffers = await readStateRanges(await archive.store.open(archive.id), positions);
@@ -155,14 +155,11 @@ export async function recordArchiveDamage(
   text = "It failed verification.",
 ): Promise<AppError> {
   await recheck?.();
-  return new AppError({
-    code: "archive_invalid",
-    userMessage: `The stored archive has changed since it was verified: ${text}`,
-  });
+  return new AppError("archive_invalid", `The stored archive has changed since it was verified: ${text}`);
 }
 
 const createNotIndexedError = (fault: string | null): AppError =>
-  new AppError({
-    code: "too_large",
-    userMessage: `The contents can't be listed. ${fault} The archive is intact, and can be downloaded and restored.`,
-  });
+  new AppError(
+    "too_large",
+    `The contents can't be listed. ${fault} The archive is intact, and can be downloaded and restored.`,
+  );

@@ -23,7 +23,7 @@ export function createFolderExport(
       if (keys > 0) return { archive, kv, folder, keys };
     }
     const userMessage = `This snapshot has no keys in the folder ${quoteName(path)}.`;
-    throw new AppError({ code: "not_found", userMessage });
+    throw new AppError("not_found", userMessage);
   }
 
   return {

@@ -120,7 +120,7 @@ export function createContentsService(deps: {
   async function requireKeyEntry(archive: StoredArchive, keyId: string): Promise<IndexedKvEntry> {
     const entry = await findKeyEntry(archive, keyId, "Select the key in the key list.");
     if (entry !== null) return entry;
-    throw new AppError({ code: "not_found", userMessage: "This snapshot doesn't contain this key." });
+    throw new AppError("not_found", "This snapshot doesn't contain this key.");
   }
 
   /**
@@ -285,7 +285,7 @@ export async function requireIndexedRecord(index: ContentsIndex, kind: RecordKin
     if (record !== undefined) return record;
     after = page.next ?? undefined;
   } while (after !== undefined);
-  throw new AppError({ code: "not_found", userMessage: "This snapshot doesn't contain this record." });
+  throw new AppError("not_found", "This snapshot doesn't contain this record.");
 }
 
 /** Reports an invalid cursor, pattern or limit as `invalid_input`. */
@@ -295,7 +295,7 @@ async function translateQueryErrors<T>(work: () => Promise<T>): Promise<T> {
   } catch (error) {
     if (!(error instanceof ContentsQueryError)) throw error;
     const field = error.field === "after" ? "cursor" : error.field;
-    throw new AppError({ code: "invalid_input", userMessage: error.message, field, cause: error });
+    throw new AppError("invalid_input", error.message, { field, cause: error });
   }
 }
 

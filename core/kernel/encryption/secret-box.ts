@@ -40,13 +40,11 @@ export function createSecretBox(masterKey: string): SecretBox {
         const body = bytes.subarray(nonceBytes + tagBytes);
         return Buffer.concat([decipher.update(body), decipher.final()]).toString("utf8");
       } catch (cause) {
-        throw new AppError({
-          code: "internal",
-          isPublic: true,
-          userMessage:
-            "Can't decrypt a stored secret. SNAPKEEP_SECRET or the key file may have changed. Enter the secret again.",
-          cause,
-        });
+        throw new AppError(
+          "internal",
+          "Can't decrypt a stored secret. SNAPKEEP_SECRET or the key file may have changed. Enter the secret again.",
+          { isPublic: true, cause },
+        );
       }
     },
     sign(purpose, text) {

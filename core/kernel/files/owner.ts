@@ -33,11 +33,11 @@ async function inheritFolderOwnerAsync(file: string): Promise<void> {
 }
 
 const createOwnerError = (file: string, uid: number, cause: unknown): AppError =>
-  new AppError({
-    code: "storage_failed",
-    userMessage: `Can't change the owner of ${file} to the owner of its folder (UID ${uid}). Run this command as that user, not as root.`,
-    cause,
-  });
+  new AppError(
+    "storage_failed",
+    `Can't change the owner of ${file} to the owner of its folder (UID ${uid}). Run this command as that user, not as root.`,
+    { cause },
+  );
 
 /** Lets only its owner read a file. Another user's file isn't changed: a pod with a new UID reads it through the group. */
 export function makePrivateIfOwn(file: string): void {

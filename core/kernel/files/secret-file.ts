@@ -15,8 +15,7 @@ type Options = {
  * @throws AppError `invalid_input` with the setting, and never with the contents.
  */
 export function readSecretFile(setting: string, file: string, options: Options = {}): string {
-  const createSecretFileError = (reason: string) =>
-    new AppError({ code: "invalid_input", userMessage: `${setting}: ${reason}.` });
+  const createSecretFileError = (reason: string) => new AppError("invalid_input", `${setting}: ${reason}.`);
   const secret = stripQuotes(readTextFile(setting, file));
   if (secret === "" && options.mayBeEmpty !== true) throw createSecretFileError("the file is empty");
   if (options.isToken === true && !isBareToken(secret))

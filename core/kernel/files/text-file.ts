@@ -24,10 +24,6 @@ export function readTextFile(setting: string, file: string): string {
     return decodeText(readFileSync(file));
   } catch (cause) {
     const why = toErrorMessage(cause);
-    throw new AppError({
-      code: "invalid_input",
-      userMessage: `${setting}: can't read the file: ${why}.`,
-      cause,
-    });
+    throw new AppError("invalid_input", `${setting}: can't read the file: ${why}.`, { cause });
   }
 }

@@ -27,12 +27,7 @@ export const caFileSetting = z
 export function readCaFile(file: string | undefined): string | undefined {
   if (file === undefined || file === "") return undefined;
   const createCaFileError = (why: string, cause?: unknown) =>
-    new AppError({
-      code: "invalid_input",
-      field: "caFile",
-      userMessage: `Can't use the CA file ${file}: ${why}.`,
-      cause,
-    });
+    new AppError("invalid_input", `Can't use the CA file ${file}: ${why}.`, { field: "caFile", cause });
   let pem: string;
   try {
     pem = decodeText(readFileSync(file));

@@ -57,10 +57,10 @@ function toProxyUrl(variable: string, text: string): URL {
   const help = isCutShort
     ? " In the username and password, write \\ as %5C, / as %2F, ? as %3F and # as %23."
     : "";
-  throw new AppError({
-    code: "consul_unreachable",
-    userMessage: `${variable} must be the URL of an HTTP proxy, e.g. http://proxy.example.com:3128.${help}`,
-  });
+  throw new AppError(
+    "consul_unreachable",
+    `${variable} must be the URL of an HTTP proxy, e.g. http://proxy.example.com:3128.${help}`,
+  );
 }
 
 type Host = { name: string; address: ipaddr.IPv4 | ipaddr.IPv6 | null; port: string };

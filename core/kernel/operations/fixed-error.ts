@@ -34,9 +34,7 @@ export const describeErrorCode = (code: ErrorCode | null): string =>
 export function toFixedError(error: AppError): AppError {
   if (error.isPublic) return error;
   const { code, message, retryable, retryAfterS } = error;
-  return new AppError({
-    code,
-    userMessage: describeErrorCode(code),
+  return new AppError(code, describeErrorCode(code), {
     message,
     retryable,
     cause: error,

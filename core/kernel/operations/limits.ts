@@ -60,9 +60,7 @@ export function createConcurrencyLimiter() {
         const reason = isOwn
           ? `You already have ${each} ${words} in progress.`
           : `Snapkeep already has ${all} ${words} in progress.`;
-        throw new AppError({
-          code: "rate_limited",
-          userMessage: `${reason} Try again when one of them has finished.`,
+        throw new AppError("rate_limited", `${reason} Try again when one of them has finished.`, {
           retryable: true,
           retryAfterS,
         });

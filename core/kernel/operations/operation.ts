@@ -57,7 +57,7 @@ export type TicketOwner = Exclude<Caller, { kind: "system" }>;
 export function requireTicketOwnerId(caller: Caller): string {
   if (caller.kind === "person") return caller.userId;
   if (caller.kind === "token") return caller.tokenId;
-  throw new AppError({ code: "forbidden", userMessage: "Sign in or use an API token to do this." });
+  throw new AppError("forbidden", "Sign in or use an API token to do this.");
 }
 
 /** The user behind a caller. A token counts as its creator. null: no specific user. */

@@ -82,9 +82,5 @@ export function parseInput<Schema extends z.ZodType>(schema: Schema, raw: unknow
   const read = tryParseInput(schema, raw);
   if (read.fault === null) return read.data;
   const field = read.fault.path.join(".");
-  throw new AppError({
-    code: "invalid_input",
-    userMessage: describeInputFault(read.fault),
-    ...(field === "" ? {} : { field }),
-  });
+  throw new AppError("invalid_input", describeInputFault(read.fault), { ...(field === "" ? {} : { field }) });
 }

@@ -1,5 +1,5 @@
 import { unescape as decoded } from "node:querystring";
-import { AppError, type AppErrorInit } from "../errors.ts";
+import { AppError, type ErrorCode } from "../errors.ts";
 import { toShortPrintableLine } from "./clean-text.ts";
 
 const redactedText = "[redacted]";
@@ -115,13 +115,13 @@ export function extractUrlSecrets(address: string): string[] {
  * @param foreign.said the original text; `secrets`: everything secret that was sent to the server.
  */
 export function createRedactedRemoteError(
-  errorInit: Pick<AppErrorInit, "code" | "userMessage" | "retryable">,
+  { code, userMessage, retryable }: { code: ErrorCode; userMessage: string; retryable?: boolean },
   foreign: { said: string; secrets: SecretsToRedact; cause?: unknown },
 ): AppError {
   const redact = (text: string) => redactSentSecrets(text, foreign.secrets);
   const { cause } = foreign;
-  return new AppError({
-    ...errorInit,
+  return new AppError(code, userMessage, {
+    retryable,
     said: toShortPrintableLine(redact(foreign.said)),
     ...(cause instanceof Error ? { cause: copyErrorWithCleanText(cause, redact) } : {}),
   });

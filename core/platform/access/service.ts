@@ -215,13 +215,13 @@ function createSetup(deps: {
       await db.transaction(async (tx) => {
         const isSetupOpen = (await store.countUsers()) === 0;
         if (!isSetupOpen || !(await store.removeSettingIfEqual(setupKey, hashToken(input.setupToken), tx))) {
-          throw new AppError({
-            code: "unauthenticated",
-            field: "setupToken",
-            userMessage: isSetupOpen
+          throw new AppError(
+            "unauthenticated",
+            isSetupOpen
               ? "Wrong setup token. Find it in Snapkeep's output from the last start."
               : "Snapkeep is already set up. Sign in.",
-          });
+            { field: "setupToken" },
+          );
         }
         const user = {
           name: username,

@@ -351,7 +351,7 @@ export function createApprovalService(deps: ApprovalDeps) {
     ): Promise<void> {
       const record = await requireListedRequest(id);
       const refusal = explainWrongApprover(record, caller);
-      if (refusal !== null) throw new AppError({ code: "forbidden", userMessage: refusal });
+      if (refusal !== null) throw new AppError("forbidden", refusal);
       const cause = { kind: "approval", basis: record.basis } as const;
       await deps.perform(record.operation, caller, inputs.decrypt(record), { ...request, cause }, (tx) =>
         markApproved(record, caller, tx),
@@ -363,8 +363,7 @@ export function createApprovalService(deps: ApprovalDeps) {
       const request = await requireListedRequest(id);
       const permission = deps.getRequiredPermission(request.operation);
       const access = by.kind === "system" ? null : evaluateAccess(by, permission, getApprovalScopes(request));
-      if (access?.allowed === false)
-        throw new AppError({ code: "forbidden", userMessage: `${access.reason}.` });
+      if (access?.allowed === false) throw new AppError("forbidden", `${access.reason}.`);
       const state = isOwnRequest(request, by) || isRequestedBy(request, by) ? "withdrawn" : "declined";
       if (!(await db.transaction((tx) => endRequest(request, { state, by, reason }, tx))))
         throw createDecidedError();

@@ -50,7 +50,7 @@ export async function answerAgentApiRequest(
 async function assertAgentInDatacenter(client: ConsulClient, datacenter: string): Promise<void> {
   if ((await readAgentSelf(client, { datacenter })).datacenter === datacenter) return;
   const userMessage = `Snapkeep has no connection to an agent in ${datacenter}, so it can't list its members. Use /v1/catalog/service/consul for its servers.`;
-  throw new AppError({ code: "invalid_input", userMessage });
+  throw new AppError("invalid_input", userMessage);
 }
 
 /**
@@ -65,8 +65,7 @@ async function emulateAgentSelfFromLeader(client: ConsulClient, datacenter: stri
   const url = `/v1/operator/raft/configuration?${new URLSearchParams({ dc: datacenter, stale: "" })}`;
   const { Servers } = parseConsulResponse(raftConfiguration, await client.getJson(url), url);
   const leader = Servers.find(({ Address }) => Address === address);
-  if (leader === undefined)
-    throw new AppError({ code: "consul_no_leader", userMessage: "The leader is changing. Try again." });
+  if (leader === undefined) throw new AppError("consul_no_leader", "The leader is changing. Try again.");
   // A new leader doesn't know the versions yet, and one that has just lost its quorum doesn't respond.
   const health = await readAutopilot(client, datacenter).catch(() => null);
   const { ID, Node } = leader;

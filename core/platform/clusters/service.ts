@@ -104,11 +104,7 @@ export function createClusterService(deps: {
   async function assertNameFree(name: string, except: string | null): Promise<void> {
     const other = await store.findByName(name);
     if (other !== null && other.id !== except) {
-      throw new AppError({
-        code: "conflict",
-        field: "name",
-        userMessage: `A cluster named ${name} already exists.`,
-      });
+      throw new AppError("conflict", `A cluster named ${name} already exists.`, { field: "name" });
     }
   }
 

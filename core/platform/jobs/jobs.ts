@@ -93,7 +93,7 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
       saveWithRetries,
       end: (jobEnd: JobEnd) => saveWithRetries(() => saveEnd(jobEnd)),
       stop(): void {
-        controller.abort(new AppError({ code: "stopping", userMessage: stoppedText, retryable: true }));
+        controller.abort(new AppError("stopping", stoppedText, { retryable: true }));
         stopping.abort();
       },
     };
@@ -136,7 +136,7 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
     assertNotStopping(): void {
       if (!isStopping) return;
       const userMessage = "Snapkeep is shutting down. Nothing was started.";
-      throw new AppError({ code: "stopping", userMessage, retryable: true });
+      throw new AppError("stopping", userMessage, { retryable: true });
     },
 
     /** Ends every job with its reason, and waits until all are over. */
@@ -155,4 +155,4 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
 
 /** The reason for the end of a cancelled job. */
 export const createCancelledByError = (name: string, rest = ""): AppError =>
-  new AppError({ code: "cancelled", userMessage: `Cancelled by ${name}.${rest === "" ? "" : ` ${rest}`}` });
+  new AppError("cancelled", `Cancelled by ${name}.${rest === "" ? "" : ` ${rest}`}`);

@@ -155,13 +155,10 @@ export function createTokenService(deps: {
       caller: Caller,
       tx: Tx,
     ): Promise<{ token: TokenView; text: string }> {
-      if (caller.kind === "token")
-        throw new AppError({ code: "forbidden", userMessage: "API tokens can't create other tokens." });
+      if (caller.kind === "token") throw new AppError("forbidden", "API tokens can't create other tokens.");
       if (caller.kind === "person" && !areGrantsWithin(input.grants, caller.grants)) {
-        throw new AppError({
-          code: "forbidden",
+        throw new AppError("forbidden", "A token can't have more permissions than its creator.", {
           field: "grants",
-          userMessage: "A token can't have more permissions than its creator.",
         });
       }
       const prefix = input.grants[0]?.role === "folder" ? folderTokenPrefix : tokenPrefix;

@@ -50,7 +50,7 @@ export async function buildChangeLookup(
     if (!isAppError(error, "archive_invalid")) throw error;
     const userMessage =
       "Could not read the snapshot after this change. Choose the snapshot before it, and select the keys yourself.";
-    throw new AppError({ code: "archive_invalid", userMessage });
+    throw new AppError("archive_invalid", userMessage);
   }
   const recordFacts = await survey.read();
   for (const [name, { isListed }] of recordFacts) if (!isListed) records.delete(name);

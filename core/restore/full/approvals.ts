@@ -136,8 +136,7 @@ export function createRestoreApprovals(deps: Deps) {
         { ...restore, source: await snapshots.readScope(snapshotId) },
         approver,
       );
-      if (refusal !== null)
-        throw new AppError({ code: refusal.lacksRole ? "forbidden" : "conflict", userMessage: refusal.text });
+      if (refusal !== null) throw new AppError(refusal.lacksRole ? "forbidden" : "conflict", refusal.text);
       await approvals.markApproved(await findRequest(id), approver, tx);
       if ((await snapshots.openArchive(snapshotId)).sha256 !== restore.archiveSha256)
         throw createConflictError("The archive has changed since the request.");

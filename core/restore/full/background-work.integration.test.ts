@@ -67,7 +67,7 @@ it("creates postponed indexes after a restart with a full disk, even if archive 
   beforeKeeping = async () => undefined;
   await restoreWords(() => snapkeep, (await snapkeep.take()).id).restore();
   await snapkeep.stop();
-  const full = new AppError({ code: "storage_full", userMessage: "No disk space left." });
+  const full = new AppError("storage_full", "No disk space left.");
   let isFull = true;
   snapkeep = await startRuntime({
     consulAddress: consul.server.httpAddress,

@@ -64,8 +64,7 @@ beforeAll(async () => {
     aroundStore: (store) => ({
       ...store,
       async link(id, file) {
-        if (archiveDisk === "failing")
-          throw new AppError({ code: "storage_full", userMessage: "The disk is full." });
+        if (archiveDisk === "failing") throw new AppError("storage_full", "The disk is full.");
         return archiveDisk === "same" ? store.link(id, file) : null;
       },
     }),

@@ -26,7 +26,7 @@ type PlannedTarget = Pick<
 >;
 
 export const createRestoreRunningError = (userMessage: string): AppError =>
-  new AppError({ code: "conflict", userMessage, retryable: true, isPublic: true });
+  new AppError("conflict", userMessage, { retryable: true, isPublic: true });
 
 /** A caller whose response was lost repeats the request, and must not be told to write everything a second time. */
 export function assertPlanNotStarted(plan: {

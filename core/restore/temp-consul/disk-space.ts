@@ -15,10 +15,10 @@ export async function assertDrillDiskSpace(folder: string, stateBytes: number): 
   const { freeBytes } = await readDiskSize(folder);
   const neededBytes = Math.max(stateBytes * stateSizeFactor, neededBytesMin);
   if (freeBytes >= neededBytes) return;
-  throw new AppError({
-    code: "storage_full",
-    userMessage: `Not enough disk space for the drill: it needs up to ${formatMegabytes(neededBytes)} MB, but ${folder} has only ${formatMegabytes(freeBytes)} MB free.`,
-  });
+  throw new AppError(
+    "storage_full",
+    `Not enough disk space for the drill: it needs up to ${formatMegabytes(neededBytes)} MB, but ${folder} has only ${formatMegabytes(freeBytes)} MB free.`,
+  );
 }
 
 const formatMegabytes = (bytes: number): string =>

@@ -60,7 +60,7 @@ it.each([
   const parent = folderWith({});
   const ended = await runDrillInTempConsul({
     binary: { file: `${parent}/never-started`, version: "1.21.0" },
-    open: () => Promise.reject(new AppError({ code, userMessage: "The disk failed." })),
+    open: () => Promise.reject(new AppError(code, "The disk failed.")),
     parent,
     name: "drill",
     datacenter: null,

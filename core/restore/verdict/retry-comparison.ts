@@ -77,12 +77,7 @@ function createTimeLimitSignal({ nowMs, untilMs, signal }: RetryLimits) {
   const timer = setInterval(() => {
     if (nowMs() < untilMs) return;
     isOver = true;
-    controller.abort(
-      new AppError({
-        code: "consul_unreachable",
-        userMessage: "Consul didn't send a complete response in time.",
-      }),
-    );
+    controller.abort(new AppError("consul_unreachable", "Consul didn't send a complete response in time."));
   }, limitEveryMs);
   if (signal.aborted) onAbort();
   else signal.addEventListener("abort", onAbort, { once: true });

@@ -49,7 +49,7 @@ async function run(
       return take(token, signal);
     }
     seen.tokens.push(token);
-    if (typeof response === "string") throw new AppError({ code: response, userMessage: response });
+    if (typeof response === "string") throw new AppError(response, response);
     if (response instanceof Error) throw response;
     taken = response;
   }
@@ -177,7 +177,7 @@ describe("a failed comparison", () => {
   });
 
   it("reports the message for users, not that for the log", async () => {
-    const error = new AppError({ code: "conflict", userMessage: "For users.", message: "For the log." });
+    const error = new AppError("conflict", "For users.", { message: "For the log." });
     expect((await run([error])).result).toEqual({ code: "conflict", problem: "For users." });
   });
 });
@@ -219,7 +219,7 @@ describe("a running comparison", () => {
     [
       "reports a missing replicated token if the primary datacenter is unknown",
       minuteMs,
-      () => Promise.reject(new AppError({ code: "consul_unreachable", userMessage: "No response." })),
+      () => Promise.reject(new AppError("consul_unreachable", "No response.")),
       "neither",
     ],
   ])("%s", async (_, leftMs, readPrimary, end) => {

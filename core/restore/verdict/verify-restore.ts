@@ -146,8 +146,5 @@ async function takeWithFirstWorkingToken(
   }
   const previousToken = (await lastToken?.()) ?? null;
   if (previousToken !== null) return fresh.take(previousToken, signal).then(() => tokens.length);
-  throw (
-    denialError ??
-    new AppError({ code: "consul_denied", userMessage: "No ACL token is available for the comparison." })
-  );
+  throw denialError ?? new AppError("consul_denied", "No ACL token is available for the comparison.");
 }

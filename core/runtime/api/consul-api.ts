@@ -47,10 +47,10 @@ export function createConsulApi(deps: {
     const addresses = allowedClusters
       .map(({ name }) => `${baseUrl}/consul/${encodeURIComponent(name)}`)
       .join(" or ");
-    throw new AppError({
-      code: "invalid_input",
-      userMessage: `This token is for several clusters. Use ${addresses} as the address, or a token for one cluster.`,
-    });
+    throw new AppError(
+      "invalid_input",
+      `This token is for several clusters. Use ${addresses} as the address, or a token for one cluster.`,
+    );
   }
 
   /** Like Consul, uses the agent's own datacenter by default. */
@@ -68,8 +68,7 @@ export function createConsulApi(deps: {
         seen.includes(requestedDatacenter) ||
         (await readDatacenters(await clusters.getClient(clusterId))).includes(requestedDatacenter);
       // Otherwise, a typing mistake would add a datacenter without a good snapshot to the list.
-      if (!isKnown)
-        throw new AppError({ code: "consul_unknown_datacenter", userMessage: "No path to datacenter" });
+      if (!isKnown) throw new AppError("consul_unknown_datacenter", "No path to datacenter");
       return requestedDatacenter;
     }
     const clusterScopes = reach?.filter((scope) => scope.clusterId === clusterId) ?? [];

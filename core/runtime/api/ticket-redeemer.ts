@@ -123,5 +123,5 @@ export function assertStillAllowed(
   scopes: readonly Scope[],
 ): void {
   const verdict = evaluateAccess(caller, permission, scopes);
-  if (!verdict.allowed) throw new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
+  if (!verdict.allowed) throw new AppError("forbidden", `${verdict.reason}.`);
 }

@@ -80,14 +80,11 @@ export function createCallerIdentifier(deps: {
     if (bearer === null) {
       if (authorization?.includes(tokenPrefix) !== true) return null;
       const userMessage = `Send the API token in this header: "Authorization: Bearer ${tokenPrefix}…".`;
-      throw new AppError({ code: "unauthenticated", userMessage });
+      throw new AppError("unauthenticated", userMessage);
     }
     const caller = commands.authenticate(bearer.text) ?? (await tokens.authenticate(bearer.text, address));
     if (caller !== null) return caller;
     await writeRefusal(bearer.text, headers, address, requestId);
-    throw new AppError({
-      code: "unauthenticated",
-      userMessage: "This API token is unknown, expired or revoked.",
-    });
+    throw new AppError("unauthenticated", "This API token is unknown, expired or revoked.");
   };
 }

@@ -10,11 +10,11 @@ export function prepareDataFolder(folder: string): void {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     accessSync(folder, constants.W_OK | constants.X_OK);
   } catch (error) {
-    throw new AppError({
-      code: "storage_failed",
-      userMessage: `User ${readProcessUserName()} can't write to the data folder ${folder}. Change its owner, or set SNAPKEEP_DATA to another folder.`,
-      cause: error,
-    });
+    throw new AppError(
+      "storage_failed",
+      `User ${readProcessUserName()} can't write to the data folder ${folder}. Change its owner, or set SNAPKEEP_DATA to another folder.`,
+      { cause: error },
+    );
   }
 }
 

@@ -45,10 +45,10 @@ export async function moveDatabaseToPostgresql(options: {
   const file = resolveSqlitePath(env);
   if (readDatabaseUrl(env) !== null) throw createConflictError("This installation already uses PostgreSQL.");
   if (!existsSync(file))
-    throw new AppError({
-      code: "not_found",
-      userMessage: `No Snapkeep data in ${dataFolder}. Set SNAPKEEP_DATA to the data folder.`,
-    });
+    throw new AppError(
+      "not_found",
+      `No Snapkeep data in ${dataFolder}. Set SNAPKEEP_DATA to the data folder.`,
+    );
   using _lock = defer(lockInstance(path.join(dataFolder, "instance.lock")));
   const assertKey = (keyMark: string | null): void => assertKeyMatchesMark({ env, dataFolder }, keyMark);
   /** The audit log of a database, ready to be verified. */

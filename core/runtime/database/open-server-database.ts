@@ -112,12 +112,11 @@ export async function openDatabaseForCommand(
   }
   const file = resolveSqlitePath(env);
   if (!existsSync(file))
-    throw new AppError({
-      code: "not_found",
-      userMessage:
-        findNewDatabaseObstacle(env) ??
+    throw new AppError(
+      "not_found",
+      findNewDatabaseObstacle(env) ??
         `No Snapkeep data in ${dataFolder}. Start the server once, or set SNAPKEEP_DATA to the data folder.`,
-    });
+    );
   const unlock = tryLockInstance(path.join(dataFolder, "instance.lock"));
   const isAlone = unlock !== null;
   try {

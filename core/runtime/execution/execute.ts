@@ -110,10 +110,9 @@ export const prependStep = <Op extends AnyOperation>(operation: Op, step: (tx: T
 });
 
 const createNotPreloadableError = () =>
-  new AppError({ code: "forbidden", userMessage: "This can't be loaded together with a page." });
+  new AppError("forbidden", "This can't be loaded together with a page.");
 
-const createForbiddenError = (reason: string) =>
-  new AppError({ code: "forbidden", userMessage: `${reason}.` });
+const createForbiddenError = (reason: string) => new AppError("forbidden", `${reason}.`);
 
 /** A preloaded operation would only write entries for refusals, and those are skipped. */
 const skipRefusalEntries = (deps: Deps): Deps => ({ ...deps, repeats: { count: () => null } });
@@ -129,7 +128,7 @@ async function writeRefusal(
 
 function requireCaller(caller: Caller | null): Caller {
   if (caller !== null) return caller;
-  throw new AppError({ code: "unauthenticated", userMessage: "Sign in to continue." });
+  throw new AppError("unauthenticated", "Sign in to continue.");
 }
 
 function createInitialSubject(

@@ -48,7 +48,7 @@ afterAll(async () => {
   release?.();
 });
 
-const reached = () => new AppError({ code: "cancelled", userMessage: "It would run now." });
+const reached = () => new AppError("cancelled", "It would run now.");
 
 const log = createLogger("silent");
 /** The subjects of the audit entries. */

@@ -104,10 +104,7 @@ function readOrCreateInstanceKey(
 
 function requireLongSecret(secret: string, where: string): string {
   if (secret.length >= secretCharsMin) return secret;
-  throw new AppError({
-    code: "invalid_input",
-    userMessage: `${where} must have at least ${secretCharsMin} characters.`,
-  });
+  throw new AppError("invalid_input", `${where} must have at least ${secretCharsMin} characters.`);
 }
 
 function createWrongKeyError({ env, dataFolder }: Installation, keyMark: string | null): AppError {

@@ -92,7 +92,7 @@ async function rotateToKey(key: string, installation: Installation): Promise<Cou
 }
 
 function assertKeyIsUnused(key: string, before: Keyring, env: Env): void {
-  const createInvalidKeyError = (userMessage: string) => new AppError({ code: "invalid_input", userMessage });
+  const createInvalidKeyError = (userMessage: string) => new AppError("invalid_input", userMessage);
   const example = "Create one with: openssl rand -base64 32";
   if (env.SNAPKEEP_SECRET !== undefined && env.SNAPKEEP_NEW_SECRET === undefined)
     throw createInvalidKeyError(

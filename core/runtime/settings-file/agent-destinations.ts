@@ -99,7 +99,7 @@ export function convertAgentDestination(
     const { fault } = parsed;
     const key = Object.entries(knownKeys[kind] ?? {}).find(([, name]) => name === fault.path[0])?.[0];
     const userMessage = `${[kind, key].filter(Boolean).join(".")}: ${fault.words}.`;
-    throw new AppError({ code: "invalid_input", userMessage });
+    throw new AppError("invalid_input", userMessage);
   };
   switch (kind) {
     case "local_storage": {

@@ -10,7 +10,7 @@ export const isAgentValueUnset = (value: unknown): boolean =>
   (typeof value === "object" && Object.values(value).every(isAgentValueUnset));
 
 const createInvalidValueError = (key: string, wanted: string): AppError =>
-  new AppError({ code: "invalid_input", userMessage: `${key} must be ${wanted}.` });
+  new AppError("invalid_input", `${key} must be ${wanted}.`);
 
 /** The error doesn't repeat the value, because it may be a secret. */
 export function parseAgentText(key: string, value: unknown): string {

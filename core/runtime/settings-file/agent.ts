@@ -61,8 +61,7 @@ const notNeeded: Record<string, string> = {
  * @throws AppError `invalid_input` if the file isn't one, or if a value has the wrong type.
  */
 export function readAgentFile(file: string, name: string, knownCluster?: KnownCluster): AgentFile {
-  const createAgentFileError = (why: string) =>
-    new AppError({ code: "invalid_input", userMessage: `${file} ${why}` });
+  const createAgentFileError = (why: string) => new AppError("invalid_input", `${file} ${why}`);
   let json: JsonFile;
   try {
     json = readJsonSettingsFile(file);
@@ -108,7 +107,7 @@ function flattenSettings(agent: JsonObject, prefix = ""): [string, unknown][] {
       isRecord(value) && !agentDestinations.includes(normalizeKey(key)) && name !== "login.meta";
     if (isGroup && !isAgentValueUnset(value)) return flattenSettings(value, `${name}.`);
     if (groups.includes(name) && !isAgentValueUnset(value))
-      throw new AppError({ code: "invalid_input", userMessage: `${name} must be an object.` });
+      throw new AppError("invalid_input", `${name} must be an object.`);
     return [[name, value]];
   });
 }
@@ -154,10 +153,7 @@ class AgentFileConverter {
 
   #convertDestination(kind: string, rawSettings: unknown): void {
     if (!isRecord(rawSettings))
-      throw new AppError({
-        code: "invalid_input",
-        userMessage: `${kind} must be an object or a list of them.`,
-      });
+      throw new AppError("invalid_input", `${kind} must be an object or a list of them.`);
     const agentSettings = Object.fromEntries(
       Object.entries(rawSettings)
         .filter(([, value]) => !isAgentValueUnset(value))

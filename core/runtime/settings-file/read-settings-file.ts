@@ -105,10 +105,7 @@ export type SettingsFile = {
 type InvalidSettingsFile = { rawSettings: unknown; faults: string[] };
 
 export const createInvalidSettingsError = (file: string, faults: readonly string[]): AppError =>
-  new AppError({
-    code: "invalid_input",
-    userMessage: `Invalid settings in ${file}: ${faults.map(ensureFullStop).join(" ")}`,
-  });
+  new AppError("invalid_input", `Invalid settings in ${file}: ${faults.map(ensureFullStop).join(" ")}`);
 
 export const describeFault = (error: unknown): string =>
   isAppError(error) ? error.userMessage : toErrorMessage(error);

@@ -126,5 +126,4 @@ function parseOrThrow<Schema extends z.ZodType>(schema: Schema, entry: object): 
   return read.data;
 }
 
-const createInvalidInputError = (why: string) =>
-  new AppError({ code: "invalid_input", userMessage: ensureFullStop(why) });
+const createInvalidInputError = (why: string) => new AppError("invalid_input", ensureFullStop(why));

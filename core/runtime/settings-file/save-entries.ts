@@ -29,7 +29,7 @@ async function saveEntry(
   const { cluster, ...fields } = edit;
   const clusterId = typeof cluster === "string" ? await deps.clusters.findIdByNameOrId(cluster) : cluster;
   if (typeof cluster === "string" && clusterId === null)
-    throw new AppError({ code: "invalid_input", userMessage: describeUnknownCluster(cluster) });
+    throw new AppError("invalid_input", describeUnknownCluster(cluster));
   const input = {
     ...fields,
     ...(cluster !== undefined && { clusterId }),
@@ -56,10 +56,10 @@ export async function saveEntries<Edit extends EntryEdit>(edits: readonly Edit[]
         edit === null && saved !== undefined ? saved.id : await saveEntry(entryEdit, edit ?? {}, deps);
       const twin = savedEntries.find((other) => other.id === id);
       if (twin !== undefined)
-        throw new AppError({
-          code: "invalid_input",
-          userMessage: `${kind}.${twin.index} is for the same cluster, under another name.`,
-        });
+        throw new AppError(
+          "invalid_input",
+          `${kind}.${twin.index} is for the same cluster, under another name.`,
+        );
       savedEntries.push({ ...entryEdit, id });
     } catch (error) {
       if (!isAppError(error) || error.code === "internal") throw error;

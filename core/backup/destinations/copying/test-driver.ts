@@ -55,10 +55,10 @@ async function assertListed(driver: Driver, objectName: string, listingMs: numbe
     sleep(listingMs, false, { signal }),
   ]).finally(() => ended.abort());
   if (isListed) return;
-  throw new AppError({
-    code: "storage_failed",
-    userMessage: `Snapkeep wrote and read a test file, but no listing showed it within ${listingMs / 1_000} s. Restoring Snapkeep from this destination needs that listing. Check the location, and any gateway or cache in front of it.`,
-  });
+  throw new AppError(
+    "storage_failed",
+    `Snapkeep wrote and read a test file, but no listing showed it within ${listingMs / 1_000} s. Restoring Snapkeep from this destination needs that listing. Check the location, and any gateway or cache in front of it.`,
+  );
 }
 
 async function waitUntilListed(driver: Driver, objectName: string, signal: AbortSignal): Promise<true> {

@@ -38,15 +38,8 @@ export async function assertReadsBack(
   const condition: CopyCondition = await verifyAndRememberCopy(driver, { ...copy, version: stored.version });
   if (condition === "good") return;
   if (condition === "gone" || condition === "hidden")
-    throw new AppError({
-      code: "storage_failed",
-      userMessage: "The file was missing right after it was written.",
-    });
-  throw new AppError({
-    code: "storage_failed",
-    reason: "copy_differs",
-    userMessage: "The copy doesn't match the archive.",
-  });
+    throw new AppError("storage_failed", "The file was missing right after it was written.");
+  throw new AppError("storage_failed", "The copy doesn't match the archive.", { reason: "copy_differs" });
 }
 
 /** Removes the objects that a new copy replaces. */

@@ -48,7 +48,7 @@ const createVersionSource =
   (driver: Driver, name: string, version: string | null): ArchiveSource =>
   async (put) => {
     const bytes = await driver.open(name, version);
-    if (bytes === null) throw new AppError({ code: "storage_failed", userMessage: "The copy is missing." });
+    if (bytes === null) throw new AppError("storage_failed", "The copy is missing.");
     await put(bytes);
   };
 

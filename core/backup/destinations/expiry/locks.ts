@@ -122,10 +122,7 @@ export function createLocks(deps: {
     try {
       const lockedUntil = await driver.lock(copy.objectName, copy.version, until);
       if ((lockedUntil?.getTime() ?? 0) < until.getTime() - hourMs)
-        throw new AppError({
-          code: "storage_failed",
-          userMessage: "The destination didn't extend the lock.",
-        });
+        throw new AppError("storage_failed", "The destination didn't extend the lock.");
       await store.update(id, {
         lockedUntil,
         ...(await readLockColumns(driver, copy)),

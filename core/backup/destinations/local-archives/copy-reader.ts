@@ -59,6 +59,6 @@ export function createCopyReader(deps: {
       }
     }
     const reasons = faults.length === 0 ? "There is no intact copy." : faults.join(" ");
-    throw new AppError({ code: "storage_failed", userMessage: `Can't download the archive. ${reasons}` });
+    throw new AppError("storage_failed", `Can't download the archive. ${reasons}`);
   };
 }

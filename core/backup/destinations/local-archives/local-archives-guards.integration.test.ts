@@ -113,7 +113,7 @@ describe("an old local archive with a copy", () => {
   });
 
   it.each([
-    new AppError({ code: "storage_failed", userMessage: "Read-only." }),
+    new AppError("storage_failed", "Read-only."),
     Object.assign(new Error("broken"), { code: "conflict" }),
   ])("ends the work with %s, and leaves the next one alone", async (error) => {
     const fixture = await openFixture();

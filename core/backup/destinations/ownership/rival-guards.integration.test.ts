@@ -70,7 +70,7 @@ const confirm: Step<Fixture> = (r) => r.setDestination("a", { heldFor: "confirme
 const forgetMarker: Step<Fixture> = (r) => r.setDestination("a", { marker: null });
 const release: Step<Fixture> = (r) => r.db.prisma.setting.deleteMany({ where: { key: "database.old" } });
 const gaveWay = inTurn(rival(), look);
-const failWith = (code: AppError["code"]) => () => Promise.reject(new AppError({ code, userMessage: "" }));
+const failWith = (code: AppError["code"]) => () => Promise.reject(new AppError(code, ""));
 const crashBeforeWrite = inTurn<Fixture>(restart(), (r) =>
   refusal(r.look({ put: failWith("storage_failed") })),
 );

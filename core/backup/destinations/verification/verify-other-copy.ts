@@ -14,7 +14,7 @@ type Deps = {
 };
 
 const createNoResponseError = ({ name }: DestinationRecord) =>
-  new AppError({ code: "storage_failed", userMessage: `${name} isn't responding.` });
+  new AppError("storage_failed", `${name} isn't responding.`);
 
 /**
  * Reads the copy that the deletion of another one relies on. New copies wait behind that deletion, so it gives

@@ -76,8 +76,7 @@ export function createMountCheck(deps: {
      * @throws AppError `storage_failed`: the volume isn't mounted, so it would later hide a new archive.
      */
     async assertMounted(): Promise<void> {
-      if (!(await isMountedCached(0)))
-        throw new AppError({ code: "storage_failed", userMessage: missingStoreText });
+      if (!(await isMountedCached(0))) throw new AppError("storage_failed", missingStoreText);
     },
   };
 }

@@ -47,9 +47,9 @@ export async function deliverUnstored(options: {
     if (delivery.isClosed()) return failure;
     throw error;
   }
-  return new AppError({
-    code: failure.code,
-    userMessage: `No copy was kept, but the client received the archive. ${failure.userMessage}`,
-    cause: failure,
-  });
+  return new AppError(
+    failure.code,
+    `No copy was kept, but the client received the archive. ${failure.userMessage}`,
+    { cause: failure },
+  );
 }

@@ -138,5 +138,4 @@ export function createClientDelivery() {
   };
 }
 
-const createClientGoneError = () =>
-  new AppError({ code: "cancelled", userMessage: "The client closed the connection." });
+const createClientGoneError = () => new AppError("cancelled", "The client closed the connection.");

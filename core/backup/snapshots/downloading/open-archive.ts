@@ -49,7 +49,7 @@ export function createArchiveOpener({
     // The check may just have found that only a destination has the archive.
     const usableFacts = facts ?? (isRemoteOnly(snapshot) ? await archives.stat(id) : null);
     if (usableFacts !== null && isKept) return { found: snapshot, ...usableFacts };
-    throw new AppError({ code: "not_found", userMessage: await explainMissingArchive(id, isKept) });
+    throw new AppError("not_found", await explainMissingArchive(id, isKept));
   }
 
   async function explainMissingArchive(id: string, isKept: boolean): Promise<string> {
@@ -75,10 +75,7 @@ export function createArchiveOpener({
     }
     if (lastPiece !== undefined && hash.digest("hex") === archiveSha256) return yield lastPiece;
     await recheckArchive(id);
-    throw new AppError({
-      code: "archive_invalid",
-      userMessage: "The archive no longer matches its checksum.",
-    });
+    throw new AppError("archive_invalid", "The archive no longer matches its checksum.");
   }
 
   /** The archive's data, with the facts for the headers of a download. @throws AppError `not_found`. */
@@ -114,14 +111,11 @@ export function createArchiveOpener({
       const archive = await openArchive(id);
       if (archive.state !== "corrupt") return archive;
       if (isArchiveMissing(archive))
-        throw new AppError({
-          code: "not_found",
-          userMessage: `This archive is missing and can't be ${purpose}. ${archive.failureText}`,
-        });
-      throw new AppError({
-        code: "archive_invalid",
-        userMessage: `This archive is corrupt and can't be ${purpose}.`,
-      });
+        throw new AppError(
+          "not_found",
+          `This archive is missing and can't be ${purpose}. ${archive.failureText}`,
+        );
+      throw new AppError("archive_invalid", `This archive is corrupt and can't be ${purpose}.`);
     },
 
     /** For reading an archive's contents. @throws AppError `not_found`. */

@@ -32,7 +32,7 @@ export function createRemoteArchives(deps: {
   const fetches = new Map<string, { done: Promise<void>; progress: CopyDownloadProgress | null }>();
   const faults = new Map<string, string>();
   let readFromCopies: CopyReader = async () => {
-    throw new AppError({ code: "storage_failed", userMessage: "This archive has no copies." });
+    throw new AppError("storage_failed", "This archive has no copies.");
   };
 
   /** Writes an archive again. @throws AppError if the data differs. The existing file then stays. */
@@ -51,7 +51,7 @@ export function createRemoteArchives(deps: {
       }
       if (hash.digest("hex") !== archiveSha256) {
         const userMessage = "The copy doesn't match the original archive.";
-        throw new AppError({ code: "storage_failed", userMessage });
+        throw new AppError("storage_failed", userMessage);
       }
       await writer.commit();
     } catch (error) {
@@ -104,9 +104,7 @@ export function createRemoteArchives(deps: {
     // The end of the download is saved after the caller's transaction, which therefore can't wait for it.
     const done = outsideTransaction.runInAsyncScope(startDownloadFromCopies);
     if (deps.isInTransaction())
-      throw new AppError({
-        code: "conflict",
-        userMessage: "The archive is being downloaded from a copy. Try again in a moment.",
+      throw new AppError("conflict", "The archive is being downloaded from a copy. Try again in a moment.", {
         retryable: true,
       });
     await done;

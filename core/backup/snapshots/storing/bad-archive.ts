@@ -8,12 +8,12 @@ export function createBadArchiveError(report: VerifyReport, from: "consul" | "up
   if (from === "upload") {
     const advice = first && describeFindingAdvice(first.code);
     const userMessage = advice ? `${text.replace(/\.$/, "")}. ${advice}` : text;
-    return new AppError({ code: "archive_invalid", userMessage });
+    return new AppError("archive_invalid", userMessage);
   }
   const appended = first?.code === "APPENDED_TEXT";
-  return new AppError({
-    code: "consul_broken_stream",
-    userMessage: appended ? text : `Consul sent an incomplete or damaged archive: ${text}`,
-    retryable: true,
-  });
+  return new AppError(
+    "consul_broken_stream",
+    appended ? text : `Consul sent an incomplete or damaged archive: ${text}`,
+    { retryable: true },
+  );
 }

@@ -113,11 +113,11 @@ async function keepIfValidElseRemoveArchive(deps: Deps, row: SnapshotRecord): Pr
 }
 
 async function markInterrupted(deps: Deps, row: SnapshotRecord): Promise<void> {
-  const failure = new AppError({
-    code: "stopping",
-    userMessage: "Snapkeep stopped before the snapshot was complete. Nothing was stored.",
-    retryable: true,
-  });
+  const failure = new AppError(
+    "stopping",
+    "Snapkeep stopped before the snapshot was complete. Nothing was stored.",
+    { retryable: true },
+  );
   const subject = toAuditSubject(row);
   const { outcomes } = deps;
   await deps.saveEnd(

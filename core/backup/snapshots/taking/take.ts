@@ -172,9 +172,9 @@ async function storeTemporary(
 function toSnapshotFailure(error: unknown, clusterName: string): AppError {
   const failure = toAppError(error);
   if (failure.code !== "internal") return failure;
-  return new AppError({
-    code: "internal",
-    userMessage: `The snapshot of ${clusterName} failed because of an internal error: ${failure.message}. Nothing was stored.`,
-    cause: error,
-  });
+  return new AppError(
+    "internal",
+    `The snapshot of ${clusterName} failed because of an internal error: ${failure.message}. Nothing was stored.`,
+    { cause: error },
+  );
 }

@@ -88,8 +88,5 @@ async function copyArchive(
     await writer.write(chunk);
   }
   if (hash.digest("hex") !== report.digests.archiveSha256)
-    throw new AppError({
-      code: "archive_invalid",
-      userMessage: "The archive has changed since it was verified.",
-    });
+    throw new AppError("archive_invalid", "The archive has changed since it was verified.");
 }

@@ -301,8 +301,8 @@ function createNotComparedError(reports: readonly [VerifyReport, VerifyReport], 
   const bad = reports.findIndex((report) => !report.ok);
   const isFetched = bad === 1;
   const why = reports[bad]?.findings[0]?.text ?? `the comparison ended with ${outcome}`;
-  return new AppError({
-    code: isFetched ? "consul_broken_stream" : "archive_invalid",
-    userMessage: `${isFetched ? "The downloaded archive" : "The archive"} does not verify: ${why}`,
-  });
+  return new AppError(
+    isFetched ? "consul_broken_stream" : "archive_invalid",
+    `${isFetched ? "The downloaded archive" : "The archive"} does not verify: ${why}`,
+  );
 }

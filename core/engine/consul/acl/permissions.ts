@@ -57,8 +57,7 @@ export async function assertMayTakeSnapshots(client: ConsulClient, datacenter: s
   ]);
   const [answer] = answersSchema.safeParse(parseJsonBody(response.text)).data ?? [];
   if (answer === undefined) throw toConsulResponseError(response);
-  if (!answer.Allow)
-    throw new AppError({ code: "consul_denied", userMessage: `Permission denied. ${tokenHelp}` });
+  if (!answer.Allow) throw new AppError("consul_denied", `Permission denied. ${tokenHelp}`);
 }
 
 function requestAuthorization(

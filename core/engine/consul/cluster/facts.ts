@@ -19,11 +19,11 @@ export function parseConsulResponse<Schema extends z.ZodType>(
 ): z.output<Schema> {
   const parsed = schema.safeParse(json);
   if (parsed.success) return parsed.data;
-  throw new AppError({
-    code: "consul_error",
-    userMessage: `This address doesn't seem to be Consul: unexpected response to ${path}.`,
-    cause: parsed.error,
-  });
+  throw new AppError(
+    "consul_error",
+    `This address doesn't seem to be Consul: unexpected response to ${path}.`,
+    { cause: parsed.error },
+  );
 }
 
 const leaderTimeoutMs = 5_000;

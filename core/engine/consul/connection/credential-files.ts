@@ -8,7 +8,7 @@ import { readTextFile } from "#core/kernel/files/text-file.ts";
 export const isPemText = (value: string): boolean => value.includes("-----BEGIN");
 
 function createUnusableFileError(userMessage: string, cause?: unknown): AppError {
-  return new AppError({ code: "invalid_input", userMessage, cause });
+  return new AppError("invalid_input", userMessage, { cause });
 }
 
 /** A value that is itself a PEM text is used directly, as in Consul's own tools. */

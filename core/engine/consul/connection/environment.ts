@@ -19,7 +19,7 @@ function normalizeConsulHttpAddr(written: string, ssl: boolean): string {
     parseConsulAddress(address);
   } catch (cause) {
     const why = isAppError(cause) ? cause.userMessage : String(cause);
-    throw new AppError({ code: "invalid_input", userMessage: `CONSUL_HTTP_ADDR: ${why}`, cause });
+    throw new AppError("invalid_input", `CONSUL_HTTP_ADDR: ${why}`, { cause });
   }
   return address;
 }

@@ -17,10 +17,7 @@ export function resolveRedirectUrl(
   request: { name: string; hasCredentials: boolean; targets: TargetPolicy },
 ): URL {
   const createRedirectError = (why: string) =>
-    new AppError({
-      code: "consul_error",
-      userMessage: `${request.name} sent a redirect that Snapkeep doesn't follow: ${why}.`,
-    });
+    new AppError("consul_error", `${request.name} sent a redirect that Snapkeep doesn't follow: ${why}.`);
   const next = URL.parse(location, from.href);
   if (next === null || !["http:", "https:"].includes(next.protocol))
     throw createRedirectError("the target isn't an HTTP URL");

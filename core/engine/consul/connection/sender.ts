@@ -111,7 +111,7 @@ export function createSender(getConnection: () => ConsulConnection, targets: Tar
       }
       await response.body.dump();
       if (redirects === redirectsMax)
-        throw new AppError({ code: "consul_error", userMessage: `${address.text}: too many redirects.` });
+        throw new AppError("consul_error", `${address.text}: too many redirects.`);
       const hasCredentials = Object.keys(buildAuthHeaders(options.token)).length > 0;
       url = removeCacheBuster(
         resolveRedirectUrl(url, location, { name: address.text, hasCredentials, targets }),

@@ -85,11 +85,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
       for (const host of [proxy.hostname, url.hostname]) {
         const refusal = refusalsByHost.getOrInsertComputed(host, () => lookUpHostRefusal(host, targets));
         const reason = await refusal;
-        if (reason !== null)
-          throw new AppError({
-            code: "consul_unreachable",
-            userMessage: `Can't use ${host}: ${reason}.`,
-          });
+        if (reason !== null) throw new AppError("consul_unreachable", `Can't use ${host}: ${reason}.`);
       }
     },
 

@@ -32,7 +32,7 @@ export const unexpectedResponseText = "Consul responded with 200, but Snapkeep c
 export function toConsulResponseError(errorResponse: ConsulTextResponse, betterHelp?: string): AppError {
   const { status, text } = errorResponse;
   if (status === 200 && extractNonConsulMessage(text) === null)
-    return new AppError({ code: "consul_error", userMessage: unexpectedResponseText });
+    return new AppError("consul_error", unexpectedResponseText);
   const consulText = toShortPrintableLine(text);
   const response = { status, hasText: consulText !== "" };
   const createResponseError = (
@@ -43,7 +43,7 @@ export function toConsulResponseError(errorResponse: ConsulTextResponse, betterH
   ) =>
     isRateLimited(errorResponse)
       ? new RateLimitError(message)
-      : new AppError({ code, userMessage: message, retryable, response, ...(reason && { reason }) });
+      : new AppError(code, message, { retryable, response, ...(reason && { reason }) });
 
   if (hasConsulErrorText("needsHttps", consulText)) {
     return createResponseError("consul_tls", "This address uses HTTPS. Add https:// to it.");
@@ -124,17 +124,14 @@ export function toConsulConnectionError(error: unknown, addressText: string): Ap
   const tls = isClosed ? closedAfterHandshake : describeConsulTlsFault(fault);
   const help = describePortMixup(addressText);
   if (tls !== null) {
-    return new AppError({
-      code: "consul_tls",
-      userMessage: `TLS connection to ${addressText} failed: ${tls}${help}`,
+    return new AppError("consul_tls", `TLS connection to ${addressText} failed: ${tls}${help}`, {
       retryable: isClosed,
       cause: error,
     });
   }
-  return new AppError({
-    code: "consul_unreachable",
-    userMessage: `Can't connect to ${addressText}: ${describeNetworkFault(error)}.${help}`,
-    retryable: true,
-    cause: error,
-  });
+  return new AppError(
+    "consul_unreachable",
+    `Can't connect to ${addressText}: ${describeNetworkFault(error)}.${help}`,
+    { retryable: true, cause: error },
+  );
 }

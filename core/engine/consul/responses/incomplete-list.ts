@@ -7,12 +7,12 @@ export const isFilteredByAcls = (headers: HeaderPair[]): boolean =>
 
 /** A gateway's 404 must not look like a list without items. */
 export const createMissingIndexError = (): AppError =>
-  new AppError({ code: "consul_error", userMessage: "The response has no X-Consul-Index header." });
+  new AppError("consul_error", "The response has no X-Consul-Index header.");
 
 /** @returns null if nothing in the headers says that the list lacks items. */
 export function findIncompleteListError(headers: HeaderPair[]): AppError | null {
   if (parseStalenessHeaders(headers).index === null) return createMissingIndexError();
   if (!isFilteredByAcls(headers)) return null;
   const userMessage = "Consul's list is incomplete, because the ACL token can't read all of its items.";
-  return new AppError({ code: "consul_denied", userMessage });
+  return new AppError("consul_denied", userMessage);
 }

@@ -38,10 +38,7 @@ function createItemSplitter(itemBytesMax: number) {
   const addPiece = (piece: Buffer) => {
     itemBytes += piece.length;
     if (itemBytes > itemBytesMax)
-      throw new AppError({
-        code: "too_large",
-        userMessage: "Consul's response contains an item that is too large.",
-      });
+      throw new AppError("too_large", "Consul's response contains an item that is too large.");
     itemPieces.push(piece);
   };
   const takeItemText = (): string => {
@@ -109,9 +106,9 @@ export const toInterruptedResponseError = (error: unknown): AppError =>
     : createBrokenStreamError(`Consul's response was interrupted: ${describeNetworkFault(error)}.`, error);
 
 export function createNotAListError(): AppError {
-  return new AppError({ code: "consul_error", userMessage: "This address doesn't seem to be Consul." });
+  return new AppError("consul_error", "This address doesn't seem to be Consul.");
 }
 
 export function createBrokenStreamError(userMessage: string, cause?: unknown): AppError {
-  return new AppError({ code: "consul_broken_stream", userMessage, retryable: true, cause });
+  return new AppError("consul_broken_stream", userMessage, { retryable: true, cause });
 }

@@ -72,11 +72,11 @@ async function readTextBodyUpToLimit(body: Readable, bytesMax: number) {
 }
 
 const createTooLargeError = (bytesMax: number): AppError =>
-  new AppError({
-    code: "consul_error",
-    reason: "response_too_large",
-    userMessage: `The response is larger than ${formatByteSize(bytesMax)}, which is Snapkeep's limit for this request.`,
-  });
+  new AppError(
+    "consul_error",
+    `The response is larger than ${formatByteSize(bytesMax)}, which is Snapkeep's limit for this request.`,
+    { reason: "response_too_large" },
+  );
 
 /**
  * Reads the response to a change. The start of a refusal is enough, but a part of a successful response isn't.

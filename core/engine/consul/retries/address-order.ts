@@ -5,8 +5,7 @@ import type { ConsulAddress } from "../connection/address.ts";
 import { toConsulConnectionError } from "../errors/errors.ts";
 import { RateLimitError } from "./rate-limit.ts";
 
-export const createNoAddressError = () =>
-  new AppError({ code: "consul_unreachable", userMessage: "This cluster has no address." });
+export const createNoAddressError = () => new AppError("consul_unreachable", "This cluster has no address.");
 
 /** The datacenter that a request is for. undefined: that of whichever agent responds. */
 export const parseDatacenterParameter = (path: string): string | undefined =>
@@ -53,7 +52,7 @@ export function createAddressOrder(addresses: readonly ConsulAddress[]) {
         isAppError(failure) && mayDifferByAddress(failure) && !(failure instanceof RateLimitError);
       if (!isAboutAddresses || setAsideAddresses.length === 0) return failure;
       const { code, retryable, cause, userMessage } = failure;
-      return new AppError({ code, retryable, cause, userMessage: appendSetAsideNote(userMessage) });
+      return new AppError(code, appendSetAsideNote(userMessage), { retryable, cause });
     },
 
     /** @throws AppError `invalid_input` if the address doesn't belong to this cluster. */

@@ -6,7 +6,7 @@ import type { ConsulTextResponse } from "../errors/gateway-responses.ts";
 /** Consul, or a gateway in front of it, is reachable and asks Snapkeep to slow down. */
 export class RateLimitError extends AppError {
   constructor(userMessage: string) {
-    super({ code: "consul_error", userMessage, retryable: true });
+    super("consul_error", userMessage, { retryable: true });
   }
 }
 

@@ -46,10 +46,10 @@ export async function assertArchiveUnchanged(archive: ArchiveToSend, signal: Abo
     hash.update(chunk);
   }
   if (hash.digest("hex") === archive.sha256 && bytes === archive.bytes) return;
-  throw new AppError({
-    code: "archive_invalid",
-    userMessage: "The stored archive no longer matches its checksum. Nothing was sent to Consul.",
-  });
+  throw new AppError(
+    "archive_invalid",
+    "The stored archive no longer matches its checksum. Nothing was sent to Consul.",
+  );
 }
 
 export type SendArchiveOptions = {

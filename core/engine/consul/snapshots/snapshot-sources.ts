@@ -52,5 +52,5 @@ export async function explainRestart(
 ): Promise<AppError> {
   const status = await readServerStatus(queryAddress, datacenter).catch(nullIfExpected);
   if (!status?.isRestarted) return failure;
-  return new AppError({ code: "consul_error", userMessage: restartedText, retryable: true, cause: failure });
+  return new AppError("consul_error", restartedText, { retryable: true, cause: failure });
 }

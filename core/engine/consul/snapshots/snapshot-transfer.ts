@@ -82,21 +82,20 @@ function assertNotHtmlPage(
 
 /** Errors of the stream contain the address, like errors of the connection. */
 function createInterruptedError(address: string, cause: unknown): AppError {
-  return new AppError({
-    code: "consul_broken_stream",
-    userMessage: `The transfer from ${address} was interrupted: ${describeNetworkFault(cause)}.`,
-    retryable: true,
-    cause,
-  });
+  return new AppError(
+    "consul_broken_stream",
+    `The transfer from ${address} was interrupted: ${describeNetworkFault(cause)}.`,
+    { retryable: true, cause },
+  );
 }
 
 function createTimeLimitError(address: string, tookMs: number, limitMs: number, cause: unknown): AppError {
   const after = formatTransferDuration(tookMs);
-  return new AppError({
-    code: "consul_broken_stream",
-    userMessage: `The snapshot was interrupted after ${after}: ${describeTransferLimit("write_timeout", address, limitMs)}. ${describeHowToRaiseLimit("write_timeout", limitMs)}`,
-    cause,
-  });
+  return new AppError(
+    "consul_broken_stream",
+    `The snapshot was interrupted after ${after}: ${describeTransferLimit("write_timeout", address, limitMs)}. ${describeHowToRaiseLimit("write_timeout", limitMs)}`,
+    { cause },
+  );
 }
 
 /** A server that rejects a certificate or doesn't support the protocol closes the connection well before this. */
@@ -122,10 +121,9 @@ export async function explainSnapshotNotStarted(
   const writeMs = (await readTransferLimits(client, { address, token }))?.writeMs;
   if (isPastLimit(elapsedMs, writeMs)) return createTimeLimitError(address, elapsedMs, writeMs, failure);
   if (!isConnectionClosedError(failure.cause)) return failure;
-  return new AppError({
-    code: "consul_unreachable",
-    userMessage: `The connection to ${address} was closed after ${formatTransferDuration(elapsedMs)}, before the first byte of the snapshot. Consul sends nothing while it writes the archive. Either Consul was stopped, or a proxy in between timed out.`,
-    retryable: true,
-    cause: failure,
-  });
+  return new AppError(
+    "consul_unreachable",
+    `The connection to ${address} was closed after ${formatTransferDuration(elapsedMs)}, before the first byte of the snapshot. Consul sends nothing while it writes the archive. Either Consul was stopped, or a proxy in between timed out.`,
+    { retryable: true, cause: failure },
+  );
 }

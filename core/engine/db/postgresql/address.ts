@@ -20,7 +20,7 @@ const defaultPort = 5432;
 const defaultHosts = ["localhost", "/var/run/postgresql"];
 
 const createInvalidUrlError = (why: string) =>
-  new AppError({ code: "invalid_input", userMessage: `The URL of the database is invalid: ${why}.` });
+  new AppError("invalid_input", `The URL of the database is invalid: ${why}.`);
 
 /** A percent sign that starts no valid escape stands for itself. */
 const decodePercentEscapes = (text: string): string =>

@@ -183,10 +183,9 @@ export function toDatabaseConnectionError(url: string, cause: unknown): AppError
   const reason = isFromServer
     ? cause.message
     : (diagnoseTlsFault(findInnermostFault(cause))?.what ?? diagnosePostgresqlFault(cause).cause);
-  return new AppError({
-    code: "storage_failed",
-    userMessage: `Can't use the database ${formatDatabaseAddress(url)}: ${reason}.${advice === undefined ? "" : ` ${advice}`}`,
-    retryable: true,
-    cause,
-  });
+  return new AppError(
+    "storage_failed",
+    `Can't use the database ${formatDatabaseAddress(url)}: ${reason}.${advice === undefined ? "" : ` ${advice}`}`,
+    { retryable: true, cause },
+  );
 }

@@ -61,11 +61,11 @@ export async function migratePostgresql(
       await client.query(sql).catch((cause: Error) => {
         // `faults.ts` has better advice for these errors.
         if (applied.length === 0 && [deniedCode, readOnlyCode].includes(toErrorCode(cause))) throw cause;
-        throw new AppError({
-          code: "conflict",
-          userMessage: `Migration ${name} failed: ${cause.message}. The database ${address} was not changed.`,
-          cause,
-        });
+        throw new AppError(
+          "conflict",
+          `Migration ${name} failed: ${cause.message}. The database ${address} was not changed.`,
+          { cause },
+        );
       });
       await client.query(
         `INSERT INTO "_prisma_migrations" (id, checksum, finished_at, migration_name, applied_steps_count) VALUES ($1, $2, now(), $3, 1)`,

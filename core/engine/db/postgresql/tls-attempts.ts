@@ -30,7 +30,7 @@ function readFileNamedInUrl(file: string): Buffer {
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     const userMessage = `Can't read ${file}, which the URL of the database names: ${code}.`;
-    throw new AppError({ code: "invalid_input", userMessage, cause });
+    throw new AppError("invalid_input", userMessage, { cause });
   }
 }
 

@@ -22,7 +22,7 @@ export function createAzureContainerClient(
 ): { client: ContainerClient; close: () => void } {
   const literal = parseIpLiteral(new URL(endpoint).hostname);
   const refusal = literal === null ? null : targets.findRefusalReason(literal);
-  if (refusal !== null) throw new AppError({ code: "invalid_input", userMessage: `${refusal}.` });
+  if (refusal !== null) throw new AppError("invalid_input", `${refusal}.`);
   const credential =
     accountKey === "" ? new AnonymousCredential() : new StorageSharedKeyCredential(account, accountKey);
   const options = {

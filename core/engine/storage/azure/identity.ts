@@ -23,10 +23,10 @@ export function canReceiveToken(endpoint: string, allowed: string | undefined): 
  */
 export function createHostIdentity(endpoint: string, signal: AbortSignal): TokenCredential {
   if (!canReceiveToken(endpoint, process.env.AZURE_STORAGE_SERVICE_ENDPOINT))
-    throw new AppError({
-      code: "invalid_input",
-      userMessage: `Snapkeep only sends the host's identity over HTTPS, to Azure or to AZURE_STORAGE_SERVICE_ENDPOINT, and not to ${endpoint}.`,
-    });
+    throw new AppError(
+      "invalid_input",
+      `Snapkeep only sends the host's identity over HTTPS, to Azure or to AZURE_STORAGE_SERVICE_ENDPOINT, and not to ${endpoint}.`,
+    );
   let credential: TokenCredential | undefined;
   return {
     // This ignores its arguments, because a server's challenge can ask for another scope or tenant.

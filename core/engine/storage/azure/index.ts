@@ -21,7 +21,7 @@ export function createAzureDriver(
   { targets, signal }: { targets: TargetPolicy; signal: AbortSignal },
 ): RemovableDriver {
   const access = parseAzureAccess(config);
-  if ("problem" in access) throw new AppError({ code: "invalid_input", userMessage: `${access.problem}.` });
+  if ("problem" in access) throw new AppError("invalid_input", `${access.problem}.`);
   const { container, sas } = access;
   const { prefix, caFile } = config;
   const listedPrefix = toListedPrefix(prefix);
@@ -103,10 +103,7 @@ export function createAzureDriver(
       );
       if (missing.length === 0) return;
       const permissionList = missing.map(({ word, letter }) => `${word} (${letter})`).join(", ");
-      throw new AppError({
-        code: "storage_failed",
-        userMessage: `The SAS is missing permissions: ${permissionList}.`,
-      });
+      throw new AppError("storage_failed", `The SAS is missing permissions: ${permissionList}.`);
     },
     close,
   };

@@ -19,8 +19,8 @@ export async function assertArchiveDiskSpace(folder: string): Promise<void> {
 }
 
 export const createStorageFullError = (cause?: unknown): AppError =>
-  new AppError({
-    code: "storage_full",
-    userMessage: "The archive disk is full. Nothing was stored. Free up space, then try again.",
-    cause,
-  });
+  new AppError(
+    "storage_full",
+    "The archive disk is full. Nothing was stored. Free up space, then try again.",
+    { cause },
+  );

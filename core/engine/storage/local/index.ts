@@ -30,14 +30,14 @@ const idPattern = /^[a-z0-9][a-z0-9-]{0,79}$/;
 export function createLocalStore(folder: string): RemovableStore {
   const root = path.resolve(folder);
   const toFilePath = (id: string, suffix: string) => {
-    if (!idPattern.test(id)) throw new AppError({ code: "not_found", userMessage: "Archive not found." });
+    if (!idPattern.test(id)) throw new AppError("not_found", "Archive not found.");
     return path.join(root, `${id}${suffix}`);
   };
 
   const openFile = (id: string, part: ArchivePart) =>
     open(toFilePath(id, suffixes[part].whole), "r").catch((error: unknown) => {
       throw hasCode(error, "ENOENT")
-        ? new AppError({ code: "not_found", userMessage: `The archive file of ${id} is missing.` })
+        ? new AppError("not_found", `The archive file of ${id} is missing.`)
         : toStorageError(error, "read");
     });
 
@@ -279,9 +279,5 @@ function toStorageError(error: unknown, verb: keyof typeof folderParts): AppErro
   if (isAppError(error)) return error;
   if (isOutOfSpace(error)) return createStorageFullError(error);
   const reason = toErrorMessage(error);
-  return new AppError({
-    code: "storage_failed",
-    userMessage: `Can't ${verb} ${folderParts[verb]}: ${reason}.`,
-    cause: error,
-  });
+  return new AppError("storage_failed", `Can't ${verb} ${folderParts[verb]}: ${reason}.`, { cause: error });
 }

@@ -56,7 +56,7 @@ function createHostCredentialsProvider(region: string, targets: TargetPolicy, ca
 function assertEndpointIpAllowed(endpoint: string, targets: TargetPolicy): void {
   const literal = endpoint === "" ? null : parseIpLiteral(new URL(endpoint).hostname);
   const refusal = literal === null ? null : targets.findRefusalReason(literal);
-  if (refusal !== null) throw new AppError({ code: "invalid_input", userMessage: `${refusal}.` });
+  if (refusal !== null) throw new AppError("invalid_input", `${refusal}.`);
 }
 
 /** The SDK looks for ~/.aws even if it has a key, and fails for a UID without a name, as in many containers. */

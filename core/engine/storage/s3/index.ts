@@ -138,11 +138,7 @@ export function createS3Driver(
         return;
       const isRefused = response instanceof AppError;
       const userMessage = `${Bucket} has no Object Lock, so its copies can be deleted.${isRefused ? ` ${response.userMessage}` : ""}`;
-      throw new AppError({
-        code: "storage_failed",
-        userMessage,
-        ...(isRefused ? { said: response.said } : {}),
-      });
+      throw new AppError("storage_failed", userMessage, { ...(isRefused ? { said: response.said } : {}) });
     },
     async remove(name, version = null) {
       try {
@@ -160,7 +156,7 @@ export function createS3Driver(
           .catch(() => deleteVersion(name, null))
           .catch(() => undefined);
         const userMessage = `${Bucket} shows no lock on the test object. The key needs s3:GetObjectRetention, or the service doesn't lock objects.`;
-        throw new AppError({ code: "storage_failed", userMessage });
+        throw new AppError("storage_failed", userMessage);
       }
       try {
         if (lockedUntil === null) return void (await deleteVersion(name, version));

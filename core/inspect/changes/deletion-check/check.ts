@@ -186,5 +186,5 @@ export function createDeletionCheckRunner(deps: DeletionCheckDeps, signal: Abort
 
 const createUnavailableError = ({ state }: CheckedDatacenter): AppError =>
   state === "no_leader"
-    ? new AppError({ code: "consul_no_leader", userMessage: "The datacenter has no leader." })
-    : new AppError({ code: "consul_unreachable", userMessage: "The datacenter is unreachable." });
+    ? new AppError("consul_no_leader", "The datacenter has no leader.")
+    : new AppError("consul_unreachable", "The datacenter is unreachable.");

@@ -78,10 +78,7 @@ export async function readKeyNames(body: AsyncIterable<Buffer> | null): Promise<
   await readJsonStrings(body, (bytes, start, end) => {
     names.add(bytes, start, end);
     if (names.size() > keysMax)
-      throw new AppError({
-        code: "too_large",
-        userMessage: "The datacenter has too many keys to check between snapshots.",
-      });
+      throw new AppError("too_large", "The datacenter has too many keys to check between snapshots.");
   });
   return names;
 }

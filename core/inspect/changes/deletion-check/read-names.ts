@@ -122,8 +122,7 @@ async function fetchRecordListing(
   return { ...toNameListing(index, names), count };
 }
 
-const createNotConsulError = () =>
-  new AppError({ code: "consul_error", userMessage: "This address doesn't seem to be Consul." });
+const createNotConsulError = () => new AppError("consul_error", "This address doesn't seem to be Consul.");
 
 const toNameListing = (index: number, names: NameSet): NameListing => ({
   index,

@@ -50,7 +50,7 @@ export async function openIndexWithRetry(
 }
 
 export const createUnreadableIndexError = (): AppError =>
-  new AppError({ code: "storage_failed", userMessage: "The contents of the latest snapshot can't be read." });
+  new AppError("storage_failed", "The contents of the latest snapshot can't be read.");
 
 export function createSnapshotInventory(
   index: ContentsIndex,

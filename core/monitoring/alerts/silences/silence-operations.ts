@@ -32,7 +32,7 @@ function toSilenceTarget(id: string | null, scopes: readonly SilenceScope[]) {
 function assertMaySilenceAllClusters(caller: Caller, { clusterId }: CreateSilenceInput): void {
   if (clusterId !== null || caller.kind === "system") return;
   const verdict = evaluateAccess(caller, "alert.manage", [everywhere]);
-  if (!verdict.allowed) throw new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
+  if (!verdict.allowed) throw new AppError("forbidden", `${verdict.reason}.`);
 }
 
 /**

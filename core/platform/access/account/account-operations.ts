@@ -258,5 +258,5 @@ export function createAccountOperations(deps: { access: AccessService }) {
 /** @throws AppError `forbidden` for a program, which has no password, code or passkey. */
 function requireUserCaller(caller: OperationRunContext["caller"]): UserCaller {
   if (caller.kind === "person") return caller;
-  throw new AppError({ code: "forbidden", userMessage: "Only a signed-in user can do this." });
+  throw new AppError("forbidden", "Only a signed-in user can do this.");
 }

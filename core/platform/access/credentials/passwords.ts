@@ -83,11 +83,10 @@ export function createPasswords(deps: {
       const givenMs = await store.readSetting(userKeys.oneTime(userId));
       if (givenMs === null) return false;
       if (Number(givenMs) + oneTimeLifeMs > clock.nowMs()) return true;
-      throw new AppError({
-        code: "forbidden",
-        userMessage:
-          "This one-time password has expired. It was valid for 7 days. Ask an administrator for a new one.",
-      });
+      throw new AppError(
+        "forbidden",
+        "This one-time password has expired. It was valid for 7 days. Ask an administrator for a new one.",
+      );
     },
 
     /**

@@ -38,8 +38,7 @@ export function createPolicyOperations({ access }: { access: AccessService }) {
         const change = { store: own.store, tx, provider, before: await policy.read(tx), after };
         if (caller.kind === "person") await assertCallerNotLockedOut(change, caller);
         const warning = await readLockoutWarning(change);
-        if (warning !== null && !force)
-          throw new AppError({ code: "conflict", field: "force", userMessage: warning });
+        if (warning !== null && !force) throw new AppError("conflict", warning, { field: "force" });
         changed(await policy.saveAndUpdateSessionExpiry(after, tx), after);
         return { ...after, warning };
       },

@@ -29,11 +29,11 @@ export function findSessionPolicyError(caller: Caller, need?: Need): AppError | 
 }
 
 const createTwoFactorRequiredError = (todo: string) =>
-  new AppError({ code: "unauthenticated", userMessage: `Two-factor authentication is required. ${todo}` });
+  new AppError("unauthenticated", `Two-factor authentication is required. ${todo}`);
 
 export const createConfirmationRequiredError = (): AppError =>
-  new AppError({
-    code: "confirmation_required",
-    userMessage: "This action requires a recent sign-in. Confirm your identity to continue.",
-    isPublic: true,
-  });
+  new AppError(
+    "confirmation_required",
+    "This action requires a recent sign-in. Confirm your identity to continue.",
+    { isPublic: true },
+  );

@@ -124,9 +124,5 @@ function splitCommaList(text: string | undefined): string[] {
 }
 
 function createSettingError(variable: string, problem: string, cause?: unknown): AppError {
-  return new AppError({
-    code: "invalid_input",
-    userMessage: ensureFullStop(`${variable} ${problem}`),
-    cause,
-  });
+  return new AppError("invalid_input", ensureFullStop(`${variable} ${problem}`), { cause });
 }

@@ -137,7 +137,7 @@ export function createProviderSignIn(deps: {
     if (user === null || user.disabledAt !== null || this.granted === null) {
       this.problem = user?.disabledAt == null ? "refused" : "disabled";
       const userMessage = describeProviderProblem(this.problem, settings.name);
-      return new AppError({ code: "forbidden", userMessage });
+      return new AppError("forbidden", userMessage);
     }
     const { granted } = this;
     await deps.db.transaction(async (tx) => {
@@ -179,7 +179,7 @@ export function createProviderSignIn(deps: {
       } catch (cause) {
         const userMessage = describeProviderProblem("unreachable", settings.name);
         const message = toErrorMessage(cause);
-        throw new AppError({ code: "conflict", userMessage, message, retryable: true, cause });
+        throw new AppError("conflict", userMessage, { message, retryable: true, cause });
       }
     },
 

@@ -57,7 +57,7 @@ export function createLocalSignIn(deps: {
   /** At this point, users have proven their identity, so they can learn the reason. */
   async function findSignInRefusal(userId: string): Promise<AppError | null> {
     const user = await store.findUser(userId);
-    const createForbiddenError = (userMessage: string) => new AppError({ code: "forbidden", userMessage });
+    const createForbiddenError = (userMessage: string) => new AppError("forbidden", userMessage);
     if (user === null || user.disabledAt !== null)
       return createForbiddenError("This account is disabled. Contact your Snapkeep administrator.");
     if (deps.mode === "all" || deps.provider === null || user.breakGlass) return null;
@@ -234,28 +234,21 @@ function toTwoFactorCodeError(error: unknown, input: CodeAttempt): AppError {
   const { code } = (error as { body?: { code?: unknown } }).body ?? {};
   if (code === "ACCOUNT_TEMPORARILY_LOCKED") {
     const userMessage = "Too many wrong codes. Try again in 15 min.";
-    return new AppError({ code: "rate_limited", userMessage, retryable: true });
+    return new AppError("rate_limited", userMessage, { retryable: true });
   }
   const hasExpired = code === "TOO_MANY_ATTEMPTS_REQUEST_NEW_CODE" || code === "INVALID_TWO_FACTOR_COOKIE";
   return hasExpired ? createExpiredSignInError() : createWrongCodeError(input);
 }
 
-const createWrongPasswordError = () =>
-  new AppError({ code: "unauthenticated", userMessage: "Wrong username or password." });
+const createWrongPasswordError = () => new AppError("unauthenticated", "Wrong username or password.");
 const createWrongCodeError = ({ recoveryCode }: CodeAttempt) =>
-  new AppError({
-    code: "unauthenticated",
+  new AppError("unauthenticated", recoveryCode === undefined ? wrongCodeText : wrongRecoveryCodeText, {
     field: "code",
-    userMessage: recoveryCode === undefined ? wrongCodeText : wrongRecoveryCodeText,
   });
 const createPasswordWasResetError = () =>
-  new AppError({
-    code: "forbidden",
-    userMessage:
-      "Your password was reset. Sign in with the one-time password from your administrator, and choose a new one. Then your passkey works again.",
-  });
+  new AppError(
+    "forbidden",
+    "Your password was reset. Sign in with the one-time password from your administrator, and choose a new one. Then your passkey works again.",
+  );
 const createExpiredSignInError = () =>
-  new AppError({
-    code: "unauthenticated",
-    userMessage: "This sign-in has expired. Enter your password again.",
-  });
+  new AppError("unauthenticated", "This sign-in has expired. Enter your password again.");

@@ -29,12 +29,11 @@ export function createThrottle(clock: Clock) {
     const oldest = times.at(-max);
     if (times.length < max || oldest === undefined) return;
     const waitS = Math.max(1, Math.ceil((oldest + windowMs - clock.nowMs()) / 1_000));
-    throw new AppError({
-      code: "rate_limited",
-      userMessage: `Too many failed sign-ins. Try again in ${waitS > 90 ? `${Math.ceil(waitS / 60)} min` : `${waitS} s`}.`,
-      retryable: true,
-      retryAfterS: waitS,
-    });
+    throw new AppError(
+      "rate_limited",
+      `Too many failed sign-ins. Try again in ${waitS > 90 ? `${Math.ceil(waitS / 60)} min` : `${waitS} s`}.`,
+      { retryable: true, retryAfterS: waitS },
+    );
   }
 
   /** The keys are sorted by their last failure, so expired and surplus entries are removed from the front. */

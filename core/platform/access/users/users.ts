@@ -117,11 +117,7 @@ export function createUsers(deps: {
     ): Promise<{ id: string; password: string | null; record: AuditedUser }> {
       const { name } = account;
       if ((await store.findUserByName(name, tx)) !== null) {
-        throw new AppError({
-          code: "conflict",
-          field: "name",
-          userMessage: `A user named ${name} already exists.`,
-        });
+        throw new AppError("conflict", `A user named ${name} already exists.`, { field: "name" });
       }
       const { internalAdapter } = await auth.$context;
       const user = await internalAdapter.createUser(

@@ -137,10 +137,10 @@ async function verifyWrittenFile(
     (await checkAuditArchive(read.header, read.rows, seals)).ok &&
     (await mapWithEventLoopBreaks(read.rows, isSame)).every(Boolean);
   if (!isIdentical)
-    throw new AppError({
-      code: "storage_failed",
-      userMessage: `Could not verify the new archive file ${path.basename(file)}. No entries were removed from the log.`,
-    });
+    throw new AppError(
+      "storage_failed",
+      `Could not verify the new archive file ${path.basename(file)}. No entries were removed from the log.`,
+    );
 }
 
 const toSegment = ({ previousHash: _, seal: _seal, ...row }: SegmentRow): AuditSegment => ({

@@ -238,8 +238,7 @@ export function createAuditReads(store: AuditStore) {
     /** @throws AppError `not_found` */
     async get(entry: number): Promise<Detail> {
       const [row] = await store.queryRows(buildSingleEntrySql(dialect, entry));
-      if (row === undefined)
-        throw new AppError({ code: "not_found", userMessage: "Audit log entry not found." });
+      if (row === undefined) throw new AppError("not_found", "Audit log entry not found.");
       const [[before], [after], segments] = await Promise.all([
         store.queryRows(buildSingleEntrySql(dialect, entry - 1)),
         store.queryRows(buildSingleEntrySql(dialect, entry + 1)),

@@ -9,5 +9,5 @@ export function createDeadlineWaiter(limitMs: number): DeadlineWaiter {
   return async (work) =>
     (await waitAtMost(work, Math.max(0, endsMs - performance.now())))
       ? work.catch(toAppError)
-      : new AppError({ code: "consul_unreachable", userMessage: "No response in time.", retryable: true });
+      : new AppError("consul_unreachable", "No response in time.", { retryable: true });
 }

@@ -17,10 +17,8 @@ import type { KnownServers } from "./known.ts";
 export class OtherServersError extends AppError {
   /** @param remedy completes "If the servers were really replaced, …" */
   constructor(remedy: string) {
-    super({
-      code: "conflict",
+    super("conflict", `${otherServersText} If the servers were really replaced, ${remedy}.`, {
       reason: "other_servers",
-      userMessage: `${otherServersText} If the servers were really replaced, ${remedy}.`,
     });
   }
 }

@@ -18,8 +18,7 @@ export async function assertRoutedToDatacenter(
   servers: RaftServers,
 ): Promise<void> {
   const problem = await createRoutingCheck(client, address).detectProblem(datacenter, servers);
-  if (problem !== null)
-    throw new AppError({ code: "consul_error", reason: "misrouted", userMessage: problem });
+  if (problem !== null) throw new AppError("consul_error", problem, { reason: "misrouted" });
 }
 
 /**

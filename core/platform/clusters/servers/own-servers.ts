@@ -86,7 +86,7 @@ export function createOwnServers(
       );
       if (!distrusted.includes(address)) return;
       const userMessage = `${address} leads to other servers than the cluster's other addresses, so Snapkeep has set it aside. Try again, or choose the addresses on the Clusters page.`;
-      throw new AppError({ code: "consul_error", userMessage, retryable: true });
+      throw new AppError("consul_error", userMessage, { retryable: true });
     },
   };
 }

@@ -12,7 +12,7 @@ export type KeysCursor = { stepId: string; beforeId: string; counts: FolderChang
 const keysCursorPattern = /^([\w-]+)\.([\w-]+)\.(\d{1,9})\.(\d{1,9})\.(\d{1,9})\.(\d{1,9})\.([\w-]+)$/;
 
 const createInvalidCursorError = (): AppError =>
-  new AppError({ code: "invalid_input", field: "cursor", userMessage: "Invalid page.", isPublic: true });
+  new AppError("invalid_input", "Invalid page.", { field: "cursor", isPublic: true });
 
 export function formatKeysCursor({ stepId, beforeId, counts, after }: KeysCursor): string {
   const { added, changed, written, removed } = counts;

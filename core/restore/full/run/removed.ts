@@ -75,10 +75,7 @@ async function countInArchives([safety, restored]: Sides, signal: AbortSignal) {
   );
   if (result.summary !== null) return result.summary.kinds;
   const damage = result.reports.find(({ ok }) => !ok)?.findings[0]?.text;
-  throw new AppError({
-    code: "archive_invalid",
-    userMessage: damage ?? "The snapshot's keys aren't in order.",
-  });
+  throw new AppError("archive_invalid", damage ?? "The snapshot's keys aren't in order.");
 }
 
 /** An empty datacenter has no keys, whose values only the archives have. */

@@ -76,5 +76,5 @@ async function fetchLiveAclRecords(
   if (ok) return records;
   const text = client.redactCredentials(findings[0]?.text ?? "It is incomplete.", token);
   const userMessage = `Consul's snapshot of the live data is damaged: ${text}`;
-  throw new AppError({ code: "consul_broken_stream", userMessage });
+  throw new AppError("consul_broken_stream", userMessage);
 }

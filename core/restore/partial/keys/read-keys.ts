@@ -124,5 +124,5 @@ export function isPermissionDenied(error: unknown): boolean {
 }
 
 function createUnreadableKeysError(what: string): AppError {
-  return new AppError({ code: "consul_error", userMessage: `Could not read the keys from Consul: ${what}.` });
+  return new AppError("consul_error", `Could not read the keys from Consul: ${what}.`);
 }

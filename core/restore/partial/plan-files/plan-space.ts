@@ -21,11 +21,10 @@ export function createPlanSpaceCheck(deps: PlanSpaceDeps, unusedPlansBytes: numb
   return async (bytes) => {
     planBytes += bytes;
     if (planBytes < smallPlanBytes || bytes <= (await readFreePlanBytes(deps))) return;
-    throw new AppError({
-      code: "storage_full",
-      userMessage:
-        "Snapkeep's disk is too full for 1 MB or more of your unused plans. Free up space, or select less.",
-    });
+    throw new AppError(
+      "storage_full",
+      "Snapkeep's disk is too full for 1 MB or more of your unused plans. Free up space, or select less.",
+    );
   };
 }
 

@@ -30,7 +30,7 @@ export const preparedQuery: KindEndpoint = {
     // Writing back the redacted text when undoing would destroy the query's token.
     if (getPlainText(query, "Token") === "<hidden>") {
       const userMessage = "Only a management token can read the token of a prepared query.";
-      throw new AppError({ code: "consul_denied", userMessage });
+      throw new AppError("consul_denied", userMessage);
     }
     return {
       body: toBody(query),

@@ -9,7 +9,7 @@ export function toPlanFailure(error: unknown): AppError {
   const failure = toDatabaseFullError(error) ?? toAppError(error);
   if (failure.code !== "internal" || !isOutOfSpace(failure.cause)) return failure;
   const userMessage = "The disk of Snapkeep's data folder is full. Free up space, then try again.";
-  return new AppError({ code: "storage_full", userMessage, cause: error });
+  return new AppError("storage_full", userMessage, { cause: error });
 }
 
 /** Why a run has left writes undone without throwing. null: nothing has gone wrong. */

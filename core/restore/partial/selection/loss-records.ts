@@ -160,7 +160,7 @@ export async function readSelectedLosses(
     const loss = await findLoss(id);
     if (loss === null || !datacenters.map(toScopeKey).includes(toScopeKey(loss))) {
       const userMessage = "The selected loss doesn't exist in this datacenter. Reload the list of losses.";
-      throw new AppError({ code: "not_found", userMessage });
+      throw new AppError("not_found", userMessage);
     }
     losses.set(id, toLossRecords(loss, snapshotId));
   }

@@ -246,6 +246,6 @@ function decodeSelectedKeyId(keyId: string): Buffer {
     return decodeKvKeyId(keyId);
   } catch (cause) {
     const userMessage = "Invalid key ID.";
-    throw new AppError({ code: "invalid_input", field: "selections", userMessage, cause });
+    throw new AppError("invalid_input", userMessage, { field: "selections", cause });
   }
 }

@@ -53,7 +53,7 @@ const liveTimeoutMs = 5_000;
 const pageValueBytesMax = 8 * 1024 * 1024;
 
 const toUnknownItem = (text: string): LiveItem => ({ state: "unknown", text });
-const createNotFoundError = (userMessage: string) => new AppError({ code: "not_found", userMessage });
+const createNotFoundError = (userMessage: string) => new AppError("not_found", userMessage);
 
 /** Shows what a plan writes and overwrites, from the same bytes that applying and undoing it send. */
 export function createPlanValues(deps: Deps) {
