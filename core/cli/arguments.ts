@@ -1,5 +1,5 @@
 import { type ParseArgsConfig, parseArgs } from "node:util";
-import { toErrorCode } from "#core/kernel/errors.ts";
+import { toErrorCode, toErrorMessage } from "#core/kernel/errors.ts";
 import { UsageError } from "./exit.ts";
 
 // Node's own parser supports everything that the commands need: `--a=b`, `--`, repeated and unknown flags.
@@ -22,10 +22,9 @@ export function parseArguments<const Options extends Flags>(args: readonly strin
     assertSingleTargetValues(tokens, options);
     return parsed;
   } catch (error) {
-    const isParseError = toErrorCode(error).startsWith("ERR_PARSE_ARGS");
-    if (!isParseError) throw error;
+    if (!toErrorCode(error).startsWith("ERR_PARSE_ARGS")) throw error;
     // Removes Node's advice about names that start with a dash, which is in our help.
-    throw new UsageError(`${error.message.split(". ")[0]?.replace(/\.$/, "")}.`);
+    throw new UsageError(`${toErrorMessage(error).split(". ")[0]?.replace(/\.$/, "")}.`);
   }
 }
 
@@ -69,17 +68,18 @@ export function parseChoiceFlag<const Choice extends string>(
   throw new UsageError(`Invalid value '${value}' for --${flag}. Use ${choices.join(", ")}.`);
 }
 
-/** The output format. `--json` is the same as `--format json`. @throws UsageError */
-export function parseFormatFlag<const Format extends string>(
-  values: { format?: string | undefined; json?: boolean | undefined },
-  { format: { choices } }: { format: { choices: readonly [Format, ...Format[]] } },
-): Format {
-  return parseChoiceFlag(
-    "format",
-    values.format ?? (values.json === true ? "json" : undefined),
-    choices,
-    choices[0],
-  );
+/** Also returns the output format. `--json` is the same as `--format json`. @throws UsageError */
+export function parseArgumentsWithFormat<
+  const Options extends Flags & { format: { choices: readonly [string, ...string[]] } },
+>(args: readonly string[], options: Options) {
+  const parsed = parseArguments(args, options);
+  const { json, format: name = json ? "json" : undefined } = parsed.values as {
+    json?: boolean;
+    format?: string;
+  };
+  const { choices } = options.format;
+  const format: Options["format"]["choices"][number] = parseChoiceFlag("format", name, choices, choices[0]);
+  return { ...parsed, format };
 }
 
 /** A whole number, from 0 if there is no range. @throws UsageError */

@@ -1,6 +1,6 @@
 import { createTokenSecret, hashToken } from "#core/kernel/encryption/token-secret.ts";
 import { folderTokenPrefix, lifeDaysDefault, lifeDaysMax } from "#core/platform/tokens/names.ts";
-import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "./arguments.ts";
+import { parseArgumentsWithFormat, parseWholeNumberFlag, requirePositionals } from "./arguments.ts";
 import { tokenCommand as command } from "./commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "./exit.ts";
 import type { CommandIo } from "./io.ts";
@@ -23,9 +23,8 @@ export function parseLifeFlags({
 }
 
 export async function generateToken(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, command.actions.generate.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, command.actions.generate.flags);
   requirePositionals(positionals, 0, 0, "only flags, such as --days 30");
-  const format = parseFormatFlag(values, command.actions.generate.flags);
   const lifeDays = parseLifeFlags(values);
   const text = createTokenSecret(folderTokenPrefix);
   const expiry =

@@ -16,6 +16,9 @@ export async function printToStderr(io: CommandIo, sentence: string): Promise<vo
   await io.errors.flush();
 }
 
+export const writeJson = (io: CommandIo, value: unknown): Promise<void> | undefined =>
+  io.out.write(`${JSON.stringify(value)}\n`);
+
 /** Prints what a command has done: as sentences, or as JSON with the sentences in `lines`. */
 export async function writeResult(
   io: CommandIo,

@@ -1,9 +1,10 @@
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { ChainReport } from "#core/platform/audit/contract.ts";
-import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
+import type { LocalRuntime } from "#core/runtime/index.ts";
+import { parseArgumentsWithFormat, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
 import { auditCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, writeJson } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { withDatabase } from "./with-database.ts";
 
@@ -16,8 +17,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 async function verifyAuditLog(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, auditCommand.actions.verify.flags);
-  const format = parseFormatFlag(values, auditCommand.actions.verify.flags);
+  const { positionals, format } = parseArgumentsWithFormat(args, auditCommand.actions.verify.flags);
   return withDatabase(async (local) => {
     if (positionals.length > 0) return verifyAuditArchiveFiles(local, positionals, format, io);
     const report = await local.execute("audit.verify", {});
@@ -27,8 +27,6 @@ async function verifyAuditLog(args: readonly string[], io: CommandIo): Promise<E
     return report.state === "broken" || report.state === "unchecked" ? exitCodes.found : exitCodes.fine;
   });
 }
-
-type LocalRuntime = Parameters<Parameters<typeof withDatabase>[0]>[0];
 
 async function verifyAuditArchiveFiles(
   local: LocalRuntime,
@@ -73,15 +71,14 @@ function describeChainReport(report: ChainReport): string {
 }
 
 async function archiveAuditLog(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, auditCommand.actions.archive.flags);
-  parseFormatFlag(values, auditCommand.actions.archive.flags);
+  const { values, positionals } = parseArgumentsWithFormat(args, auditCommand.actions.archive.flags);
   requirePositionals(positionals, 0, 0, "only --keep-days N");
   const keepDays = parseWholeNumberFlag("keep-days", values["keep-days"]);
   if (keepDays === undefined)
     throw new UsageError("--keep-days is required: the number of days to keep in the log.");
   return withDatabase(async (local) => {
     const report = await local.execute("audit.archive", { keepDays });
-    await io.out.write(`${JSON.stringify(report)}\n`);
+    await writeJson(io, report);
     return exitCodes.fine;
   });
 }

@@ -28,7 +28,7 @@ import {
   restoreFromDestination,
   writeBackup,
 } from "#core/runtime/index.ts";
-import { parseArguments, parseChoiceFlag, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, parseChoiceFlag, requirePositionals } from "../arguments.ts";
 import { backupCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
@@ -46,8 +46,7 @@ const newerBackupText =
 
 /** snapkeep backup FILE, snapkeep backup --restore FILE, snapkeep backup --restore DESTINATION */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, backupCommand.flags);
-  const format = parseFormatFlag(values, backupCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, backupCommand.flags);
   const [file = ""] = requirePositionals(positionals, 1, 1, "one FILE");
   if (file === "-") throw new UsageError("backup can't use a pipe. Enter a file name.");
   const isRehearsal = values.rehearsal === true;

@@ -8,19 +8,18 @@ import { describeExistingKeys, formatLossCounts, formatRecordNames } from "#core
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { changesCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, writeJson } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { writeTable } from "../terminal/table.ts";
 import { withDatabase } from "./with-database.ts";
 
 /** `snapkeep changes`: the changes from snapshot to snapshot. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, changesCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, changesCommand.flags);
   requirePositionals(positionals, 0, 0, "only flags, such as --datacenter NAME");
-  const format = parseFormatFlag(values, changesCommand.flags);
   const { since = "24h", datacenter } = values;
   return withDatabase(async (local) => {
     await local.assertDatacenter(datacenter);
@@ -56,9 +55,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       datacenter,
       ...check,
     }));
-    const write = (text: string) => io.out.write(text);
-    if (format === "json")
-      await io.out.write(`${JSON.stringify({ rows, waiting, missing, losses, checks })}\n`);
+    const write = io.out.write;
+    if (format === "json") await writeJson(io, { rows, waiting, missing, losses, checks });
     else {
       await writeTable(
         write,

@@ -1,9 +1,9 @@
 import { describeHoldReason } from "#core/backup/destinations/names.ts";
 import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArguments, parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { destinationCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, writeJson } from "../io.ts";
 import { writeTable } from "../terminal/table.ts";
 import { withDatabase } from "./with-database.ts";
 
@@ -15,11 +15,10 @@ export async function run([action, ...rest]: readonly string[], io: CommandIo): 
 }
 
 async function printDestinations(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values } = parseArguments(args, destinationCommand.actions.list.flags);
-  const format = parseFormatFlag(values, destinationCommand.actions.list.flags);
+  const { format } = parseArgumentsWithFormat(args, destinationCommand.actions.list.flags);
   return withDatabase(async (local) => {
     const { destinations } = await local.plan("copies.destinations", {});
-    if (format === "json") await io.out.write(`${JSON.stringify(destinations)}\n`);
+    if (format === "json") await writeJson(io, destinations);
     else {
       const rows = destinations.map(({ name, place: location, enabled, hold, counts }) => [
         name,
@@ -31,7 +30,7 @@ async function printDestinations(args: readonly string[], io: CommandIo): Promis
             : "disabled"
           : `${describeHoldReason(hold.reason).toLowerCase()}: ${hold.text}`,
       ]);
-      await writeTable((text) => io.out.write(text), ["Name", "Location", "Copies", "State"], rows);
+      await writeTable(io.out.write, ["Name", "Location", "Copies", "State"], rows);
     }
     return exitCodes.fine;
   });

@@ -1,6 +1,6 @@
 import { readCommandEnv } from "#core/kernel/settings/archives-folder.ts";
 import { checkInstallation } from "#core/runtime/index.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { doctorCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -12,8 +12,7 @@ const marks = { pass: "✓", warning: "!", block: "✗" };
 
 /** snapkeep doctor */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, doctorCommand.flags);
-  const format = parseFormatFlag(values, doctorCommand.flags);
+  const { positionals, format } = parseArgumentsWithFormat(args, doctorCommand.flags);
   requirePositionals(positionals, 0, 0, "no names");
   let exitCode: ExitCode = exitCodes.fine;
   for await (const finding of checkInstallation({

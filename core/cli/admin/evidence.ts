@@ -1,6 +1,6 @@
 import { tryParseInput } from "#core/kernel/operations/parse-input.ts";
 import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { evidenceCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -8,9 +8,8 @@ import { withDatabase } from "./with-database.ts";
 
 /** snapkeep evidence --from 2026-10-01 --to 2026-12-31 > report.html */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, evidenceCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, evidenceCommand.flags);
   requirePositionals(positionals, 0, 0, "only flags, such as --cluster NAME");
-  const format = parseFormatFlag(values, evidenceCommand.flags);
   const { cluster: nameOrId, json: _, ...rest } = values;
   return withDatabase(async (local) => {
     const cluster = nameOrId === undefined ? undefined : await local.clusters.findByNameOrId(nameOrId);

@@ -4,10 +4,10 @@ import { detectFileKind } from "#core/engine/archive/index.ts";
 import { decodeText } from "#core/kernel/files/text-file.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { type LocalRuntime, readAgentFile } from "#core/runtime/index.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { importCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { type CommandIo, printToStderr } from "../io.ts";
+import { type CommandIo, printToStderr, writeJson } from "../io.ts";
 import { readLocalFileStart, toUnreadableFileError as toUsageError } from "../sources/archive-file.ts";
 import { listFilesOldestFirst } from "../sources/files-in-folder.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
@@ -16,8 +16,7 @@ import { withDatabase } from "./with-database.ts";
 
 /** snapkeep import FOLDER, snapkeep import FILE, or snapkeep import agent.json */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, importCommand.flags);
-  const format = parseFormatFlag(values, importCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, importCommand.flags);
   const [source = ""] = requirePositionals(
     positionals,
     1,
@@ -65,9 +64,7 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
       for await (const result of results) {
         io.progress.hide();
         counts[result.outcome] += 1;
-        await (options.format === "json"
-          ? io.out.write(`${JSON.stringify(result)}\n`)
-          : writeFileResult(io, result));
+        await (options.format === "json" ? writeJson(io, result) : writeFileResult(io, result));
         // Flush after each file, because the next one can be large.
         await io.out.flush();
       }

@@ -2,7 +2,7 @@ import { isAppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { readCommandEnv } from "#core/kernel/settings/archives-folder.ts";
 import { rotateKeyAndEndSessions } from "#core/runtime/index.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { keyCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
@@ -17,9 +17,9 @@ const rehearsalText =
 /** The message must not repeat an argument, which may be a key. */
 function parseFormat(args: readonly string[]): "text" | "json" {
   try {
-    const { values, positionals } = parseArguments(args, keyCommand.actions.rotate.flags);
+    const { positionals, format } = parseArgumentsWithFormat(args, keyCommand.actions.rotate.flags);
     requirePositionals(positionals, 0, 0, "only flags");
-    return parseFormatFlag(values, keyCommand.actions.rotate.flags);
+    return format;
   } catch {
     throw new UsageError("key rotate takes no arguments. To supply the key, set SNAPKEEP_NEW_SECRET.");
   }

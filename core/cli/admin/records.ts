@@ -3,7 +3,7 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { moveDatabaseToPostgresql } from "#core/runtime/index.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { recordsCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, writeResult } from "../io.ts";
@@ -13,8 +13,7 @@ import { findMigrationsFolder } from "./with-database.ts";
 
 /** snapkeep records --to postgresql://… */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, recordsCommand.flags);
-  const format = parseFormatFlag(values, recordsCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, recordsCommand.flags);
   requirePositionals(positionals, 0, 0, "no names");
   const { to } = values;
   if (to === undefined || !/^postgres(ql)?:\/\//.test(to))

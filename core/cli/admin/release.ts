@@ -1,22 +1,21 @@
 import type { KeptList } from "#core/backup/retention/contract.ts";
 import { formatByteSize, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { releaseCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, writeJson } from "../io.ts";
 import { writeTable } from "../terminal/table.ts";
 import { withDatabase } from "./with-database.ts";
 
 /** snapkeep release */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, releaseCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, releaseCommand.flags);
   requirePositionals(positionals, 0, 0, "none");
-  const format = parseFormatFlag(values, releaseCommand.flags);
   return withDatabase(async (local) => {
     const keptSnapshots = await local.plan("retention.kept", {});
     const isReleased = values.yes === true && keptSnapshots.count > 0;
     if (isReleased) await local.plan("retention.releaseKept", {});
-    if (format === "json") await io.out.write(`${JSON.stringify({ ...keptSnapshots, isReleased })}\n`);
+    if (format === "json") await writeJson(io, { ...keptSnapshots, isReleased });
     else await printKeptSnapshots(keptSnapshots, isReleased, io);
     return exitCodes.fine;
   });
@@ -32,11 +31,7 @@ async function printKeptSnapshots({ count, bytes, rows }: KeptList, isReleased: 
     formatByteSize(row.bytes),
     row.reason,
   ]);
-  await writeTable(
-    (text) => out.write(text),
-    ["ID", "Cluster", "Datacenter", "Taken", "Size", "Reason"],
-    cells,
-  );
+  await writeTable(out.write, ["ID", "Cluster", "Datacenter", "Taken", "Size", "Reason"], cells);
   const summary = `${formatCountWithNoun(count, "snapshot")} (${formatByteSize(bytes)})`;
   return out.write(
     isReleased ? `Released ${summary}.\n` : `To release ${summary}, run snapkeep release --yes.\n`,

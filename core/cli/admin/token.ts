@@ -1,10 +1,10 @@
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArguments, parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { tokenCommand as command } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { generateToken, parseLifeFlags } from "../generate-token.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, writeJson } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { writeTable } from "../terminal/table.ts";
 import { resolveGrantFlags } from "./grant-flags.ts";
@@ -21,16 +21,15 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 async function createAndPrintToken(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, command.actions.create.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, command.actions.create.flags);
   requirePositionals(positionals, 0, 0, "only flags, such as --cluster NAME");
   const { name } = values;
   if (name === undefined) throw new UsageError("--name is required: what the token is for.");
-  const format = parseFormatFlag(values, command.actions.create.flags);
   const lifeDays = parseLifeFlags(values);
   return withDatabase(async (local) => {
     const grants = await resolveGrantFlags(local, values, io);
     const created = await local.execute("tokens.create", { name, grants, lifeDays });
-    if (format === "json") await io.out.write(`${JSON.stringify(created)}\n`);
+    if (format === "json") await writeJson(io, created);
     else {
       // Only the token goes to stdout, so that a script can capture it.
       await io.errors.write(
@@ -62,11 +61,10 @@ function describeGrants({ grants }: TokenView, clusters: Clusters): string {
 }
 
 async function printTokens(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values } = parseArguments(args, command.actions.list.flags);
-  const format = parseFormatFlag(values, command.actions.list.flags);
+  const { format } = parseArgumentsWithFormat(args, command.actions.list.flags);
   return withDatabase(async (local) => {
     const { tokens } = await local.execute("tokens.list", {});
-    if (format === "json") await io.out.write(`${JSON.stringify(tokens)}\n`);
+    if (format === "json") await writeJson(io, tokens);
     else {
       const clusters = await local.clusters.list();
       const rows = tokens.map((token) => [
@@ -78,11 +76,7 @@ async function printTokens(args: readonly string[], io: CommandIo): Promise<Exit
         token.expiresAt?.slice(0, 10) ?? "never",
         token.lastUsedAt?.slice(0, 16) ?? "never",
       ]);
-      await writeTable(
-        (text) => io.out.write(text),
-        ["ID", "Name", "Prefix", "Role", "State", "Expires", "Last used"],
-        rows,
-      );
+      await writeTable(io.out.write, ["ID", "Name", "Prefix", "Role", "State", "Expires", "Last used"], rows);
       for (const { name, unserved } of tokens)
         if (unserved !== null)
           await io.errors.write(

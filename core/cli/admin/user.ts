@@ -1,15 +1,16 @@
 import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { policyMinutesMax, policyMinutesMin, twoFactorScopes } from "#core/platform/access/names.ts";
+import type { LocalRuntime } from "#core/runtime/index.ts";
 import {
   parseArguments,
+  parseArgumentsWithFormat,
   parseChoiceFlag,
-  parseFormatFlag,
   parseWholeNumberFlag,
   requirePositionals,
 } from "../arguments.ts";
 import { userCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, writeJson } from "../io.ts";
 import { writeTable } from "../terminal/table.ts";
 import { resolveGrantFlags } from "./grant-flags.ts";
 import { withDatabase } from "./with-database.ts";
@@ -41,12 +42,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   }
 }
 
-type Local = Parameters<Parameters<typeof withDatabase>[0]>[0];
-
 async function runForUser(
   args: readonly string[],
   io: CommandIo,
-  work: (local: Local, user: { id: string; name: string }) => Promise<string>,
+  work: (local: LocalRuntime, user: { id: string; name: string }) => Promise<string>,
 ): Promise<ExitCode> {
   const { positionals } = parseArguments(args, {});
   const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the username");
@@ -56,7 +55,7 @@ async function runForUser(
   });
 }
 
-async function requireUser(local: Local, nameOrId: string): Promise<{ id: string; name: string }> {
+async function requireUser(local: LocalRuntime, nameOrId: string): Promise<{ id: string; name: string }> {
   const { people: users } = await local.execute("people.list", {});
   const match = findByIdOrName(users, nameOrId);
   if (match === undefined) throw new UsageError(`No user named ${nameOrId}.`);
@@ -64,8 +63,7 @@ async function requireUser(local: Local, nameOrId: string): Promise<{ id: string
 }
 
 async function resetPasswordAndEndSessions(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, userCommand.actions.reset.flags);
-  const format = parseFormatFlag(values, userCommand.actions.reset.flags);
+  const { positionals, format } = parseArgumentsWithFormat(args, userCommand.actions.reset.flags);
   const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the username");
   return withDatabase(async (local) => {
     const { id, name } = await requireUser(local, nameOrId);
@@ -77,15 +75,14 @@ async function resetPasswordAndEndSessions(args: readonly string[], io: CommandI
 }
 
 async function createUserAndPrintPassword(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, userCommand.actions.create.flags);
-  const format = parseFormatFlag(values, userCommand.actions.create.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, userCommand.actions.create.flags);
   const [name = ""] = requirePositionals(positionals, 1, 1, "the username");
   return withDatabase(async (local) => {
     const grants = await resolveGrantFlags(local, values, io);
     const breakGlass = values["break-glass"] === true;
     const created = await local.execute("people.create", { name, grants, breakGlass });
     if (format === "json") {
-      await io.out.write(`${JSON.stringify({ name: created.name, password: created.password })}\n`);
+      await writeJson(io, { name: created.name, password: created.password });
       return exitCodes.fine;
     }
     await io.errors.write(`One-time password for ${created.name}:\n`);
@@ -96,11 +93,10 @@ async function createUserAndPrintPassword(args: readonly string[], io: CommandIo
 }
 
 async function printUsers(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values } = parseArguments(args, userCommand.actions.list.flags);
-  const format = parseFormatFlag(values, userCommand.actions.list.flags);
+  const { format } = parseArgumentsWithFormat(args, userCommand.actions.list.flags);
   return withDatabase(async (local) => {
     const { people: users } = await local.execute("people.list", {});
-    if (format === "json") await io.out.write(`${JSON.stringify(users)}\n`);
+    if (format === "json") await writeJson(io, users);
     else {
       const rows = users.map((user) => [
         user.name,
@@ -110,11 +106,7 @@ async function printUsers(args: readonly string[], io: CommandIo): Promise<ExitC
         String(user.sessions),
         user.lastSignInAt?.slice(0, 16) ?? "never",
       ]);
-      await writeTable(
-        (text) => io.out.write(text),
-        ["Name", "Role", "State", "Account", "Sessions", "Last sign-in"],
-        rows,
-      );
+      await writeTable(io.out.write, ["Name", "Role", "State", "Account", "Sessions", "Last sign-in"], rows);
     }
     return exitCodes.fine;
   });
@@ -122,9 +114,8 @@ async function printUsers(args: readonly string[], io: CommandIo): Promise<ExitC
 
 /** snapkeep user policy: shows the sign-in policy, after changing the parts that are given. */
 function showOrChangeSignInPolicy(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, userCommand.actions.policy.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, userCommand.actions.policy.flags);
   requirePositionals(positionals, 0, 0, "only flags");
-  const format = parseFormatFlag(values, userCommand.actions.policy.flags);
   return withDatabase(async (local) => {
     const before = await local.execute("people.signInPolicy", {});
     const providerEnforces = values["provider-enforces"];

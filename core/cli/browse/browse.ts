@@ -1,5 +1,5 @@
 import { type ParsedKeyId, parseKeyId } from "#core/engine/archive/contents-index/index.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { browseCommand } from "../commands/files.ts";
 import { parseRecordTypeFlag } from "../contents/record-types.ts";
 import { type ExitCode, UsageError } from "../exit.ts";
@@ -9,7 +9,7 @@ import { assertSourceFlagsHaveLatest, openArchiveArgument } from "../sources/fin
 
 /** `snapkeep browse FILE`: the keys below a prefix or their export, a single value, keys by pattern, or records of a kind. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, browseCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, browseCommand.flags);
   const [name = "", prefix] = requirePositionals(positionals, 1, 2, "FILE and optionally a key PREFIX");
   const { get, "get-id": getId, search, records, reveal } = values;
   const selectors = [prefix, get, getId, search, records].filter((selector) => selector !== undefined);
@@ -24,7 +24,6 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   if (key !== undefined && (values.format ?? values.json) !== undefined) {
     throw new UsageError("--get prints the raw value and can't be combined with --format or --json.");
   }
-  const format = parseFormatFlag(values, browseCommand.flags);
   const kind = records === undefined ? null : parseRecordTypeFlag("records", records);
   assertSourceFlagsHaveLatest([name], values);
   const archive = await openArchiveArgument(name, values, io);

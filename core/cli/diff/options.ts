@@ -1,6 +1,6 @@
 import type { Difference } from "#core/engine/archive/compare/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { diffCommand } from "../commands/files.ts";
 import { parseRecordTypeFlag } from "../contents/record-types.ts";
 import { UsageError } from "../exit.ts";
@@ -23,7 +23,7 @@ export type DiffCommandOptions = {
 
 /** @throws UsageError */
 export function parseDiffOptions(args: readonly string[]): DiffCommandOptions {
-  const { values, positionals } = parseArguments(args, diffCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, diffCommand.flags);
   const [a = "", b = ""] = requirePositionals(positionals, 2, 2, "two files, A and B");
   if (a === "-" && b === "-") throw new UsageError("Only one of A and B can be stdin.");
   assertSourceFlagsHaveLatest([a, b], values);
@@ -31,7 +31,7 @@ export function parseDiffOptions(args: readonly string[]): DiffCommandOptions {
     a,
     b,
     source: values,
-    format: parseFormatFlag(values, diffCommand.flags),
+    format,
     kinds: new Set((values.type ?? []).map((name) => parseRecordTypeFlag("type", name))),
     prefix: values.prefix === undefined ? null : Buffer.from(values.prefix),
     includeChurn: values["include-churn"] === true,

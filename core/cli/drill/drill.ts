@@ -13,10 +13,10 @@ import {
   stripVersionSuffix,
   type TempConsulPhase,
 } from "#core/restore/temp-consul/index.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { drillCommand as command } from "../commands/files.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, writeJson } from "../io.ts";
 import {
   type ArchiveFile,
   asBuffers,
@@ -32,8 +32,7 @@ const sigtermExitCode = 143;
 
 /** `snapkeep drill FILE`. Needs a consul program and some disk space, but no server or database. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, command.flags);
-  const format = parseFormatFlag(values, command.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, command.flags);
   const [name = ""] = requirePositionals(positionals, 1, 1, "one FILE");
   assertSourceFlagsHaveLatest([name], values);
   const archive = await openArchiveArgument(name, values, io);
@@ -49,7 +48,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       io,
     );
     io.progress.hide();
-    if (format === "json") await io.out.write(`${JSON.stringify(drillResult)}\n`);
+    if (format === "json") await writeJson(io, drillResult);
     else await printDrillResult(io.out.write, drillResult);
     return drillResult.outcome === "passed" ? exitCodes.fine : exitCodes.found;
   } catch (error) {

@@ -6,10 +6,10 @@ import {
   inspectState,
   toConsulInspectJson,
 } from "#core/engine/archive/index.ts";
-import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
 import { inspectCommand } from "../commands/files.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, writeJson } from "../io.ts";
 import { type ArchiveFile, toUnreadableFileError } from "../sources/archive-file.ts";
 import { assertSourceFlagsHaveLatest, openArchiveArgument } from "../sources/find-archive.ts";
 import { printArchiveFindings } from "../terminal/findings-text.ts";
@@ -17,8 +17,7 @@ import { type Inspected, writeInspection } from "./inspect-text.ts";
 
 /** `snapkeep inspect FILE`. For a damaged archive, it shows the data before the fault and a warning. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, inspectCommand.flags);
-  const format = parseFormatFlag(values, inspectCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, inspectCommand.flags);
   const [name = ""] = requirePositionals(positionals, 1, 1, "one FILE");
   const options = {
     kvDepth: parseWholeNumberFlag("kv-depth", values["kv-depth"]),
@@ -33,9 +32,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const kvDetails = values["kv-details"] === true;
   if (format === "full") {
     const { ok, findings, meta, lastIndex } = report;
-    await io.out.write(
-      `${JSON.stringify({ file: archive.name, ok, findings, meta, lastIndex, inspection })}\n`,
-    );
+    await writeJson(io, { file: archive.name, ok, findings, meta, lastIndex, inspection });
   } else if (format === "pretty") {
     if (report.meta !== null) await writeInspection(io.out.write, { report, inspection }, kvDetails);
   } else if (report.ok) {

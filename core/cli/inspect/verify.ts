@@ -1,6 +1,6 @@
 import { type Inspection, inspectArchive, type VerifyReport } from "#core/engine/archive/index.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { verifyCommand } from "../commands/files.ts";
 import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
@@ -13,8 +13,7 @@ import { describeLoadProblem, writeLoadProblem } from "./load-text.ts";
 
 /** `snapkeep verify FILE…`. An unreadable file doesn't stop the others. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, verifyCommand.flags);
-  const format = parseFormatFlag(values, verifyCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, verifyCommand.flags);
   const files = requirePositionals(positionals, 1, Number.POSITIVE_INFINITY, "FILE…");
   if (files.filter((name) => name === "-").length > 1) throw new UsageError("Only one FILE can be stdin.");
   assertSourceFlagsHaveLatest(files, values);

@@ -1,7 +1,7 @@
 import { readSecretFile } from "#core/kernel/files/secret-file.ts";
 import { formatOrList } from "#core/kernel/text/format-text.ts";
 import { preflightNames } from "#core/restore/full/names.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { restoreCommand } from "../commands/files.ts";
 import { UsageError } from "../exit.ts";
 import { assertSourceFlagsHaveLatest, type SourceFlags } from "../sources/find-archive.ts";
@@ -34,8 +34,7 @@ export type RestoreCommandOptions = {
 export function readRestoreOptions(args: readonly string[]): RestoreCommandOptions {
   // Accepts a single dash, like Consul's own command line.
   const normalizedArgs = args.map((arg) => arg.replace(/^-(dc|datacenter)(?==|$)/, "--$1"));
-  const { values, positionals } = parseArguments(normalizedArgs, restoreCommand.flags);
-  const format = parseFormatFlag(values, restoreCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(normalizedArgs, restoreCommand.flags);
   const [name = ""] = requirePositionals(positionals, 1, 1, "one FILE");
   if (name === "-") throw new UsageError("restore can't read FILE from a pipe. Save it to a file first.");
   if (values.dc !== undefined && values.dc !== (values.datacenter ?? values.dc))

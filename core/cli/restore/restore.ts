@@ -7,7 +7,7 @@ import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.
 import { otherTrustDomain, twoVotersReason } from "#core/restore/full/preflight/index.ts";
 import { buildAgentJoinSteps } from "#core/restore/verdict/index.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import { type CommandIo, printToStderr } from "../io.ts";
+import { type CommandIo, printToStderr, writeJson } from "../io.ts";
 import {
   type ArchiveFile,
   asBuffers,
@@ -222,7 +222,7 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
           ),
     ...outcome,
   };
-  if (options.format === "json") await io.out.write(`${JSON.stringify(restoreResult)}\n`);
+  if (options.format === "json") await writeJson(io, restoreResult);
   else await writeRestoreResult(io, restoreResult, options);
   const isUnrepaired = options.repair !== "no" && nodeCheck !== null && nodeCheck.nodes.problem !== null;
   return isUnrepaired ? exitCodes.unproven : exitCodeByOutcome[restoreResult.outcome];

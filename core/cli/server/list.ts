@@ -3,15 +3,14 @@ import { isArchiveMissing, snapshotStates } from "#core/backup/snapshots/names.t
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import type { ClusterList, DatacenterList } from "#core/platform/clusters/contract.ts";
 import {
-  parseArguments,
+  parseArgumentsWithFormat,
   parseChoiceFlag,
-  parseFormatFlag,
   parseWholeNumberFlag,
   requirePositionals,
 } from "../arguments.ts";
 import { listCommand } from "../commands/server.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, writeJson } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { type TerminalRow, writeTable } from "../terminal/table.ts";
 import { readClusterId } from "./choose-datacenter.ts";
@@ -22,9 +21,8 @@ const headings = ["ID", "Taken, UTC", "Cluster", "Datacenter", "State", { right:
 
 /** `snapkeep list` */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, listCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, listCommand.flags);
   requirePositionals(positionals, 0, 0, "only flags, such as --datacenter NAME");
-  const format = parseFormatFlag(values, listCommand.flags);
   const limit = parseWholeNumberFlag("limit", values.limit, [1, 999_999]) ?? 20;
   const query = new URLSearchParams();
   if (values.state !== undefined)
@@ -41,7 +39,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     query.set("cursor", page.nextCursor ?? "");
   } while (page.nextCursor !== null && rows.length < limit);
   if (rows.length === 0) await assertKnownDatacenter(api, query);
-  if (format === "json") await io.out.write(`${JSON.stringify(rows)}\n`);
+  if (format === "json") await writeJson(io, rows);
   else if (rows.length === 0) await io.errors.write("No snapshots found.\n");
   else await writeTable(io.out.write, headings, (await withCurrentClusterNames(api, rows)).map(toCells));
   if (page.nextCursor !== null && values.limit === undefined)

@@ -1,9 +1,9 @@
 import type { FolderChanges, FolderLog } from "#core/restore/folders/contract.ts";
 import { nowStepId } from "#core/restore/folders/names.ts";
-import { parseArguments, parseFormatFlag } from "../arguments.ts";
+import { parseArgumentsWithFormat } from "../arguments.ts";
 import { logCommand } from "../commands/server.ts";
 import { type ExitCode, exitCodes, RequestFailed } from "../exit.ts";
-import type { CommandIo } from "../io.ts";
+import { type CommandIo, writeJson } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { chooseFolderDatacenter } from "./choose-datacenter.ts";
 import { connectToServer } from "./connect.ts";
@@ -15,9 +15,9 @@ type ReadPage = (position: { step?: string; cursor?: string }) => Promise<Folder
 
 /** `snapkeep log`. Secrets inside values are always redacted, because a pipeline's log is widely read. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values: flags, positionals } = parseArguments(args, logCommand.flags);
+  const { values: flags, positionals, format } = parseArgumentsWithFormat(args, logCommand.flags);
   const [folder = ""] = requireFolderArguments(positionals, 1);
-  const isJson = parseFormatFlag(flags, logCommand.flags) === "json";
+  const isJson = format === "json";
   const { since = "24h", values = false } = flags;
   const api = connectToServer(flags);
   const input = {
@@ -44,7 +44,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   } while (log.nextCursor !== null);
   if (!isJson) for (const line of formatStart(log)) await io.out.write(`${line}\n`);
   await io.out.flush();
-  if (isJson) await io.out.write(`${JSON.stringify(log)}\n`);
+  if (isJson) await writeJson(io, log);
   else await io.errors.write(`${describeLogEnd(log, since)}\n`);
   return exitCodes.fine;
 }

@@ -5,10 +5,10 @@ import { parseAgeMs } from "#core/kernel/time/age.ts";
 import type { FolderRevert } from "#core/restore/folders/contract.ts";
 import { isRevertRefused } from "#core/restore/folders/names.ts";
 import { countWrites, selectionsMax } from "#core/restore/partial/names.ts";
-import { parseArguments, parseChoiceFlag, parseFormatFlag } from "../arguments.ts";
+import { parseArgumentsWithFormat, parseChoiceFlag } from "../arguments.ts";
 import { revertCommand } from "../commands/server.ts";
 import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts";
-import { type CommandIo, printToStderr } from "../io.ts";
+import { type CommandIo, printToStderr, writeJson } from "../io.ts";
 import { askOnTerminal, hasTerminal } from "../terminal/ask.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { chooseFolderDatacenter, type DatacenterFlags } from "./choose-datacenter.ts";
@@ -33,7 +33,7 @@ const toRevertPath = (id: string): string => `/folders/reverts/${encodeURICompon
 
 /** `snapkeep revert`. Its exit code is only 0 if Snapkeep has listed the whole folder, and found no difference. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, revertCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, revertCommand.flags);
   const beforeOnly = args.slice(
     0,
     args.findIndex((arg) => arg.startsWith("--only")),
@@ -44,7 +44,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   if (only !== undefined && only.length > selectionsMax)
     throw new UsageError(`--only takes up to ${selectionsMax} keys.`);
   const folders = requireFolderArguments(positionals, foldersMax);
-  const isJson = parseFormatFlag(values, revertCommand.flags) === "json";
+  const isJson = format === "json";
   const { to = "", reason = "", yes = false } = values;
   if (to.trim() === "")
     throw new UsageError("--to is required: a snapshot's ID, an age such as 2h, or a time.");
@@ -70,7 +70,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     findEndWithoutWrites(plan, flags) ?? (await confirmAndApply(session, plan, flags));
   // Applying can still be refused, and a script then reads the earlier snapshot's ID from stdout.
   if (isPrinted && yes && code !== exitCodes.reverted) await printPlan(revert, accepted, io);
-  if (isJson) await io.out.write(`${JSON.stringify(revert)}\n`);
+  if (isJson) await writeJson(io, revert);
   else if (code === exitCodes.reverted)
     await io.out.write(`${escapeForTerminal(revert.earlierSnapshotId ?? "")}\n`);
   else if (code === exitCodes.fine) await io.out.write(`${escapeForTerminal(text)}\n`);

@@ -5,10 +5,10 @@ import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { FolderSnapshot } from "#core/restore/folders/contract.ts";
-import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
+import { parseArgumentsWithFormat, requirePositionals } from "../arguments.ts";
 import { takeCommand } from "../commands/server.ts";
 import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts";
-import { type CommandIo, printToStderr } from "../io.ts";
+import { type CommandIo, printToStderr, writeJson } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import {
   chooseFolderDatacenter,
@@ -32,9 +32,8 @@ type Taken =
 
 /** `snapkeep take`. Only the ID of a good snapshot goes to stdout, so that a script can't continue with another. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
-  const { values, positionals } = parseArguments(args, takeCommand.flags);
+  const { values, positionals, format } = parseArgumentsWithFormat(args, takeCommand.flags);
   requirePositionals(positionals, 0, 0, "only flags, such as --datacenter NAME");
-  const format = parseFormatFlag(values, takeCommand.flags);
   const api = connectToServer(values);
   const isForFolder = api.hasFolderToken() || values.folder !== undefined;
   const taken = await (isForFolder ? takeForFolderDespiteRestart : takeAndWait)(api, values, io);
@@ -46,7 +45,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     return exitCodes.found;
   }
   const { id = "", snapshot, isGood, text } = taken;
-  if (format === "json" && snapshot !== undefined) await io.out.write(`${JSON.stringify(snapshot)}\n`);
+  if (format === "json" && snapshot !== undefined) await writeJson(io, snapshot);
   else if (isGood) await io.out.write(`${escapeForTerminal(id)}\n`);
   await io.out.flush();
   await (isGood
