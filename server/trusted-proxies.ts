@@ -5,7 +5,7 @@ export type ProxySettings = {
   /** The number of our own proxies in front. */
   trustedHops: number;
   /** Where the last of them connects from. Undefined: anywhere. */
-  proxyAddresses?: readonly string[] | undefined;
+  proxyAddresses?: readonly string[];
 };
 
 /** @returns a function that says how many of our proxies a request has passed. */

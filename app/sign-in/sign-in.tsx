@@ -111,7 +111,7 @@ function PasskeyButton({ onStep }: { onStep: (missing: SignInStep) => void }) {
   );
 }
 
-type Props = { newPassword?: string | undefined; onStep: (missing: SignInStep) => void; onBack: () => void };
+type Props = { newPassword?: string; onStep: (missing: SignInStep) => void; onBack: () => void };
 
 /** Asks for the code of the authenticator app, or for a recovery code. */
 function CodeStep({ newPassword, onStep, onBack }: Props) {

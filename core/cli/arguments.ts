@@ -46,7 +46,7 @@ const targetFlags = [
 
 /** Node's parser keeps the last of two values, and the command would do half of what was asked. */
 function assertSingleTargetValues(
-  tokens: readonly { kind: string; name?: string; value?: string | undefined }[],
+  tokens: readonly { kind: string; name?: string; value?: string }[],
   options: Flags,
 ): void {
   for (const flag of targetFlags.filter((name) => options[name]?.multiple !== true)) {

@@ -11,13 +11,7 @@ export async function run([action, ...rest]: readonly string[], io: CommandIo): 
   throw new UsageError("snapkeep token needs Snapkeep's database. Run it on the Snapkeep host.");
 }
 
-export function parseLifeFlags({
-  days,
-  never,
-}: {
-  days?: string | undefined;
-  never?: boolean | undefined;
-}): number | null {
+export function parseLifeFlags({ days, never }: { days?: string; never?: boolean }): number | null {
   if (never === true && days !== undefined) throw new UsageError("Use either --days or --never, not both.");
   return never === true ? null : (parseWholeNumberFlag("days", days, [1, lifeDaysMax]) ?? lifeDaysDefault);
 }

@@ -39,7 +39,7 @@ export type RuntimeOptions = TestIntervals & {
   /** The folder prisma/migrations beside the program. */
   migrationsFolder: string;
   /** On PostgreSQL, the lease that makes this instance the active one. */
-  lease?: Lease | undefined;
+  lease?: Lease;
   clock?: Clock;
   /** Lets tests watch or block calls to the archive store. */
   aroundStore?: (store: RemovableStore) => RemovableStore;

@@ -45,7 +45,7 @@ export function SideBar() {
   );
 }
 
-function AreaLink({ area, count }: { area: NavigationArea; count?: number | undefined }) {
+function AreaLink({ area, count }: { area: NavigationArea; count?: number }) {
   const path = usePathname();
   const allowed = useCan(area.permission ?? "cluster.read").allowed;
   if (area.permission !== undefined && !allowed) return null;

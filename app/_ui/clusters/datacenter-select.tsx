@@ -31,7 +31,7 @@ type Props = {
   /** Makes the field optional, and says what no choice means: "All datacenters". */
   none?: string;
   /** Isn't offered. */
-  except?: Scope | undefined;
+  except?: Scope;
   description?: ReactNode;
   disabled?: boolean;
 };

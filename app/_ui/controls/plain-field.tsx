@@ -4,7 +4,7 @@ import { type ComponentProps, type ReactNode, useId, useState } from "react";
 import input from "../theme/input.module.css";
 import css from "./plain.module.css";
 
-type Labels = { label: ReactNode; description?: string | undefined };
+type Labels = { label: ReactNode; description?: string };
 type FrameProps = Labels & {
   children: (ids: { id: string; "aria-describedby": string | undefined }) => ReactNode;
 };

@@ -9,7 +9,7 @@ export type DialogProps = { opened: boolean; onClose: () => void };
 
 type FrameProps = DialogProps & {
   title: string;
-  size?: number | undefined;
+  size?: number;
   children: ReactNode;
 };
 

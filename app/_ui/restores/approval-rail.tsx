@@ -27,7 +27,7 @@ type Props = {
   name: string;
   requester: string;
   /** What an approver needs besides the role for that datacenter. */
-  sourceRoleText?: string | null | undefined;
+  sourceRoleText?: string | null;
   expiresAt: string | null;
   /** An expired request can only be declined or withdrawn. */
   isExpired?: boolean;

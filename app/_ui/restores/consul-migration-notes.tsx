@@ -2,7 +2,7 @@ import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { IdentityView } from "#core/restore/full/contract.ts";
 import { formatKeyName } from "../values/key-name.tsx";
 
-type Props = { done: IdentityView["byConsul"]; className?: string | undefined };
+type Props = { done: IdentityView["byConsul"]; className?: string };
 
 /** Records that Consul itself migrated or lost while loading the snapshot. */
 export function ConsulMigrationNotes({ done, className }: Props) {

@@ -8,7 +8,7 @@ type Props = {
   /** The fact that matters most. It is only shown if there is room. */
   fact?: ReactNode;
   /** Gray text at the right. */
-  note?: string | undefined;
+  note?: string;
   startsOpen: boolean;
   children: ReactNode;
 };

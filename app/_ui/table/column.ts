@@ -25,9 +25,9 @@ export type TableColumn<Row> = {
   /** Screen readers name the row by this cell. */
   rowHead?: boolean;
   /** The class of the cells. */
-  className?: string | undefined;
+  className?: string;
   /** The class of the heading and the cells, such as a width. */
-  columnClass?: string | undefined;
+  columnClass?: string;
   /** By default the first column is the `title`, and each other one is a `fact`. */
   phone?: PhoneSlot;
   /** The number of columns that the cell takes in this row. */
@@ -35,7 +35,7 @@ export type TableColumn<Row> = {
   /** The cell in a last row of totals. */
   foot?: ReactNode;
   /** The rows arrive sorted by this column. Only a heading that sorts shows this with an arrow. */
-  sorted?: TableSortDirection | undefined;
+  sorted?: TableSortDirection;
   /** What `SortableTable` sorts by. Rows with null come last in both directions. */
   sortBy?: (row: Row) => string | number | null;
   /** The direction of the first click, if it isn't ascending. */

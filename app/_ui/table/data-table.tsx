@@ -12,7 +12,7 @@ export type TableProps<Row> = {
   rows: readonly Row[];
   rowKey: (row: Row) => string | number;
   /** The menu or button at the end of a row. */
-  actions?: ((row: Row) => ReactNode) | undefined;
+  actions?: (row: Row) => ReactNode;
   /** A line of the full width below a row, or null. */
   below?: (row: Row) => ReactNode;
   look?: (row: Row) => RowLook;
@@ -24,7 +24,7 @@ export type TableProps<Row> = {
   narrow?: boolean;
   /** The rows are from before, and new ones are loading. */
   stale?: boolean;
-  className?: string | undefined;
+  className?: string;
 };
 
 type Group<Row> = { key: string; head: ReactNode; rows: readonly Row[] };

@@ -7,8 +7,8 @@ import css from "./table.module.css";
 export type RowLook = {
   selected?: boolean;
   /** `muted` is disabled or expired. */
-  tone?: "muted" | undefined;
-  className?: string | undefined;
+  tone?: "muted";
+  className?: string;
 };
 
 export const getPhoneSlot = <Row,>({ phone }: TableColumn<Row>, at: number) =>

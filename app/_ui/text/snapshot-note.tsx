@@ -5,7 +5,7 @@ import { Link } from "../controls/link.tsx";
 import { useTimeFormatters } from "./time.tsx";
 import type { Times } from "./times.ts";
 
-type Noted = { note: string; noteRestoredTo?: string | undefined };
+type Noted = { note: string; noteRestoredTo?: string };
 
 /** A note as users read it: `before the restore to 02:38 CET` for `before restore r-2m9x`. */
 export function formatSnapshotNote({ note, noteRestoredTo }: Noted, times: Times): string {

@@ -18,13 +18,7 @@ const shownFingerprintChars = 6;
  * A part of a display text, with symbols for what it can't show. `data-copy` has what a symbol stands for, which
  * `copySelectedLines` copies instead.
  */
-export function ValueText({
-  text,
-  showsSpaces = false,
-}: {
-  text: string;
-  showsSpaces?: boolean | undefined;
-}) {
+export function ValueText({ text, showsSpaces = false }: { text: string; showsSpaces?: boolean }) {
   return text.split(showsSpaces ? symbolOrSpacePattern : symbolPattern).map((part, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a text have no other identity
     <Fragment key={index}>{index % 2 === 0 ? part : <TextSymbol text={part} />}</Fragment>

@@ -36,7 +36,7 @@ export type RetentionCandidate = {
   /** Whether Snapkeep took it after a partial restore or an undo. */
   isAfterRestore?: boolean;
   /** Unknown for the copy of a deleted snapshot. */
-  completeness?: Completeness | null | undefined;
+  completeness?: Completeness | null;
   /** When it was last restored, in full or in part. */
   restoredAt?: number | null;
   /** Whether it has the usual number of records. The latest of these stays. */
@@ -46,9 +46,9 @@ export type RetentionCandidate = {
   /**
    * The current time of the clock that dated it, if that had never been changed. If unset, the clock wasn't changed.
    */
-  nowByItsClock?: number | undefined;
+  nowByItsClock?: number;
   /** How often the clock was set back since. Snapshots from before that are older, whatever their date. */
-  clockSetBacks?: number | undefined;
+  clockSetBacks?: number;
 };
 
 /**

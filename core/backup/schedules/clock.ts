@@ -31,7 +31,7 @@ export type ScheduleClockDeps = Omit<ScheduleRunDeps, "stopping"> & {
   /** Datacenters with a running restore, by `toScopeKey`. A snapshot would contain a mixture of two states. */
   listRestoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** Only for tests. */
-  everyMs?: number | undefined;
+  everyMs?: number;
 };
 
 /** A datacenter with its schedule and the time of its next check. */

@@ -31,9 +31,9 @@ export type SeriesChoice = {
   /** The keys from the recovery kit, for encrypted backups. */
   identities: readonly string[];
   /** An installation, or one of its instances. Required if several installations have backups there. */
-  installation?: string | undefined;
+  installation?: string;
   /** The latest backup up to this time is restored. */
-  until?: Date | undefined;
+  until?: Date;
   onBytes: (bytes: number) => void;
 };
 

@@ -32,7 +32,7 @@ type Deps = InDestinationDeps & {
   backupStates: ReturnType<typeof createBackupStates>;
   oldDatabase: Pick<OldDatabase, "readOpenFinding">;
   /** How often to check whether a backup is due; only for tests. */
-  backupsEveryMs?: number | undefined;
+  backupsEveryMs?: number;
 };
 
 /**

@@ -97,7 +97,7 @@ export const chartedDatacentersMax = 3;
 type Measured = {
   mode: SnapshotMode;
   archiveBytes: number | null;
-  durationMs?: number | null | undefined;
+  durationMs?: number | null;
   lastContactMs: number | null;
   knownLeader: boolean | null;
 };

@@ -62,7 +62,7 @@ export type SnapshotServiceDeps = {
   /** A known problem of the database, or null. */
   getDatabaseFault: () => string | null;
   /** Only for tests. */
-  checksEveryMs?: number | undefined;
+  checksEveryMs?: number;
 };
 
 export type SnapshotService = ReturnType<typeof createSnapshotService>;

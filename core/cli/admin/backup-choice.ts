@@ -3,7 +3,7 @@ import { UsageError } from "../exit.ts";
 const timePattern = /^(\d{4}-\d\d-\d\d)(?:[T ]+(\d\d:\d\d)(:\d\d)?(?:\.\d+)?)? *(Z|UTC|[+-]\d\d:\d\d)?$/;
 
 /** @throws UsageError */
-export function parseBackupChoice(values: { installation?: string | undefined; at?: string | undefined }) {
+export function parseBackupChoice(values: { installation?: string; at?: string }) {
   return {
     installation: values.installation === undefined ? undefined : parseInstallation(values.installation),
     until: values.at === undefined ? undefined : parseUntil(values.at),

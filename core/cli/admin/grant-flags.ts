@@ -5,10 +5,10 @@ import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 
 type Values = {
-  role?: string | undefined;
-  cluster?: string | undefined;
-  datacenter?: string | undefined;
-  folder?: string[] | undefined;
+  role?: string;
+  cluster?: string;
+  datacenter?: string;
+  folder?: string[];
 };
 
 /** Parses `--role R [--cluster NAME [--datacenter DC [--folder PATH/]…]]`. @throws UsageError */

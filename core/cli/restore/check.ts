@@ -30,7 +30,7 @@ export type CheckOptions = Omit<
   /** null: there is no safety snapshot to compare with. */
   readonly safetyFile: string | null;
   /** The servers of the safety snapshot. */
-  readonly serverIds?: RaftServerIds | undefined;
+  readonly serverIds?: RaftServerIds;
   readonly printStep: (text: string) => Promise<void>;
 };
 

@@ -144,5 +144,5 @@ type ReplacedFacts = {
   /** The checks of the preflight. */
   lines?: readonly PreflightCheckResult[];
   nodeSteps: readonly NextStep[];
-  workloads?: WorkloadImpact | undefined;
+  workloads?: WorkloadImpact;
 };

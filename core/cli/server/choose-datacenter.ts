@@ -6,7 +6,7 @@ import { RequestFailed, UsageError } from "../exit.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import type { ServerApi } from "./connect.ts";
 
-export type DatacenterFlags = { cluster?: string | undefined; datacenter?: string | undefined };
+export type DatacenterFlags = { cluster?: string; datacenter?: string };
 
 /** @throws UsageError */
 export async function readClusterId(api: ServerApi, nameOrId: string): Promise<string> {

@@ -26,7 +26,7 @@ export type ServerApi = (<Answer>(path: string, body?: object) => Promise<Answer
   hasFolderToken: () => boolean;
 };
 
-export type ServerFlags = { address?: string | undefined; "token-file"?: string | undefined };
+export type ServerFlags = { address?: string; "token-file"?: string };
 type Server = { address: string; token: string; isLocal: boolean };
 
 /** @throws UsageError or AppError for wrong flags or variables */

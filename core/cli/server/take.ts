@@ -21,10 +21,10 @@ import { formatFolderDatacenter } from "./folder-text.ts";
 import { pollUntilEnded, retryDuringOutage, retryWhileBusy } from "./waiting.ts";
 
 type TakeFlags = DatacenterFlags & {
-  note?: string | undefined;
-  folder?: string | undefined;
-  pin?: boolean | undefined;
-  stale?: boolean | undefined;
+  note?: string;
+  folder?: string;
+  pin?: boolean;
+  stale?: boolean;
 };
 /** With `failure`, the result is unknown. Without `snapshot`, none was started. */
 type Taken =

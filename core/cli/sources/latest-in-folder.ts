@@ -23,8 +23,8 @@ import { type FolderArchive, listArchives, openInFolder } from "./folder-archive
 import { assertNoLaterCopyElsewhere } from "./renamed-cluster.ts";
 
 type FolderSearch = {
-  cluster?: string | undefined;
-  datacenter?: string | undefined;
+  cluster?: string;
+  datacenter?: string;
   keys: readonly string[];
   isForRestore: boolean;
 };

@@ -25,9 +25,9 @@ export type SnapshotRequest = {
   datacenter: string;
   stale: boolean;
   /** Replaces the connection's token for this request. */
-  token?: string | undefined;
+  token?: string;
   /** Use only this address of the connection. */
-  address?: string | undefined;
+  address?: string;
   firstByteTimeoutMs: number;
   idleTimeoutMs: number;
   signal: AbortSignal;
@@ -35,7 +35,7 @@ export type SnapshotRequest = {
 
 export type ConsulRestoreRequest = {
   datacenter: string;
-  token?: string | undefined;
+  token?: string;
   bytes: number;
   body: Readable;
   idleTimeoutMs: number;
@@ -45,9 +45,9 @@ export type ConsulRestoreRequest = {
 
 export type ConsulChangeRequest = {
   method: "PUT" | "POST" | "DELETE";
-  token?: string | undefined;
+  token?: string;
   /** Use only this address of the connection. */
-  address?: string | undefined;
+  address?: string;
   body?: string | Buffer;
   timeoutMs?: number;
   /** The maximum size of the response, if it can be larger than usual. */
@@ -56,7 +56,7 @@ export type ConsulChangeRequest = {
 };
 
 export type ItemsOptions = RateLimitPatience & {
-  token?: string | undefined;
+  token?: string;
   /** The maximum size of one item. */
   itemBytesMax: number;
   /** Fail if Consul says that it has left out items, which it does since 1.11, or if a gateway has answered instead. */
@@ -67,9 +67,9 @@ export type ItemsOptions = RateLimitPatience & {
 };
 
 export type QueryOptions = RateLimitPatience & {
-  token?: string | undefined;
+  token?: string;
   /** Use only this address of the connection. */
-  address?: string | undefined;
+  address?: string;
   /** For a path without `?dc=`: start with the address that responds for this datacenter. */
   datacenter?: string;
   timeoutMs?: number;
@@ -79,7 +79,7 @@ export type QueryOptions = RateLimitPatience & {
    * For a list that grows with the cluster. It is read as a stream of any length, and the result has only what this
    * returns for each item. undefined leaves the item out.
    */
-  keepOfItem?: ((item: unknown) => unknown) | undefined;
+  keepOfItem?: (item: unknown) => unknown;
   /** Whether another address may know more than this response contains. */
   isPoor?: (json: unknown) => boolean;
 };

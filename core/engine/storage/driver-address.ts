@@ -9,7 +9,7 @@ import { toListablePrefix } from "./s3/address.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 /** Settings that an address can't express, or not exactly. */
-export type AddressOptions = { prefix?: string | undefined; addressingStyle?: string | undefined };
+export type AddressOptions = { prefix?: string; addressingStyle?: string };
 
 /** The usual reading of the path in an address: a folder, or the default prefix if there is none. */
 export function toFolderPrefix(typed: string): string {

@@ -50,7 +50,7 @@ export function formatLossCounts(parts: readonly { kind: LossKind; count: number
 /** What is known about lost keys whose names exist again. */
 export const existingKeyStates = ["rewritten", "uncompared"] as const;
 export type ExistingKeyState = (typeof existingKeyStates)[number];
-type LossPart = { kind: LossKind; count: number; existsAgain?: ExistingKeyState | undefined };
+type LossPart = { kind: LossKind; count: number; existsAgain?: ExistingKeyState };
 
 /** The parts of a loss that don't exist, so that restoring them overwrites nothing. */
 export const selectAbsentParts = <Part extends LossPart>(parts: readonly Part[]): Part[] =>
@@ -85,7 +85,7 @@ export const uncheckedTokensText = "Snapkeep couldn't check whether ACL tokens w
 export const runningTokenCheckText =
   "Snapkeep is taking a snapshot to check whether ACL tokens were deleted, too.";
 
-type NamedRecords = { names: readonly string[]; descriptions?: readonly string[] | undefined };
+type NamedRecords = { names: readonly string[]; descriptions?: readonly string[] };
 
 /** The names of missing records as users read them: a token has its description. */
 export const formatRecordNames = ({ names, descriptions }: NamedRecords): string[] =>

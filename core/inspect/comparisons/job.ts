@@ -24,7 +24,7 @@ export type ComparisonJobDeps = {
 };
 export type LiveComparisonOptions = {
   /** Replaces the cluster's token. */
-  token?: string | undefined;
+  token?: string;
   onOutline?: OnOutline;
   /** Gets the servers that wrote the snapshot of a live side. */
   onServers?: (servers: RaftServers) => void;

@@ -16,7 +16,7 @@ import type { ValueWindow } from "./value-window.ts";
 export type RecordQuery = {
   kind: RecordKind;
   identity: string;
-  identityNow?: string | undefined;
+  identityNow?: string;
   hiddenTexts: HiddenTexts;
 };
 type Archives = readonly [StoredArchive, StoredArchive];

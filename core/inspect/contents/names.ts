@@ -10,7 +10,7 @@ export const revealReasonCharsMax = 300;
 /** How long a page shows a revealed value, in seconds. */
 export const revealSeconds = 60;
 
-type Namespace = { partition?: string | undefined; namespace?: string | undefined };
+type Namespace = { partition?: string; namespace?: string };
 
 /** The location of a key in Consul Enterprise: `partition default, namespace team-a`. */
 export const formatNamespace = ({ partition, namespace }: Namespace): string =>

@@ -120,13 +120,7 @@ export function toRevealedValue(value: Uint8Array | null): RevealedValue {
 }
 
 /** The key's ID, from an input that has either its text or its ID. */
-export function resolveKeyId({
-  key,
-  keyId,
-}: {
-  key?: string | undefined;
-  keyId?: string | undefined;
-}): string {
+export function resolveKeyId({ key, keyId }: { key?: string; keyId?: string }): string {
   const id = key === undefined ? keyId : Buffer.from(key).toString("base64url");
   if (id !== undefined) return id;
   throw createFieldError("key", "Specify the key with key or keyId.");

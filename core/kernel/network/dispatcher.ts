@@ -7,7 +7,7 @@ import { loadSecureContext } from "./trust.ts";
 /** The connections of undici and `fetch`, through a proxy where one applies. */
 export function createDispatcher(
   route: TunnelRoute,
-  { ca, ...limits }: { timeout?: number; ca?: string | undefined } = {},
+  { ca, ...limits }: { timeout?: number; ca?: string } = {},
 ): Agent {
   const options = { ...limits, allowH2: false, ...(route.lookup && { lookup: route.lookup }) };
   return new Agent({

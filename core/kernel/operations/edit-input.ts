@@ -30,7 +30,7 @@ export const completeEdit = <Schema extends z.ZodType>(
   edit: object,
 ): z.output<Schema> => parseInput(schema, { ...saved, ...omitUndefined(edit) });
 
-type ScopeEdit = { clusterId?: string | null | undefined; datacenter?: string | null | undefined };
+type ScopeEdit = { clusterId?: string | null; datacenter?: string | null };
 
 /** The saved datacenter belongs to the saved cluster, so an edit that names another cluster starts without it. */
 export const keepDatacenterInSameCluster = <Saved extends ScopeEdit>(

@@ -56,7 +56,7 @@ export type Grant = {
   /** null: every datacenter of the cluster. */
   datacenter: string | null;
   /** Only for the role `folder`, which needs it. */
-  folder?: string | undefined;
+  folder?: string;
 };
 
 /**

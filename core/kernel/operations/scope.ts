@@ -6,7 +6,7 @@ export type Scope = {
   clusterId: string | null;
   datacenter: string | null;
   /** Only the keys in this folder of the datacenter. */
-  folder?: string | undefined;
+  folder?: string;
 };
 
 /** The text for a scope in sets and maps. It never changes, because settings in the database contain it. */

@@ -57,7 +57,7 @@ export function mergeAlertTexts<Alert extends AlertTexts>(alerts: readonly Alert
 }
 
 /** Open alerts as pages show them. */
-export function mergeAlertsByCause<Alert extends AlertTexts & { cause?: string | undefined }>(
+export function mergeAlertsByCause<Alert extends AlertTexts & { cause?: string }>(
   alerts: readonly Alert[],
 ): Alert[] {
   const groups = Map.groupBy(alerts, (alert) => alert.cause ?? alert);

@@ -3,7 +3,7 @@ import { sendHttp } from "./send-http.ts";
 
 /** Tells a monitoring service that all is well. The service sends an alert when the pings stop. */
 export const sendHeartbeat = (
-  { url, caFile }: { url: string; caFile?: string | undefined },
+  { url, caFile }: { url: string; caFile?: string },
   targets: TargetPolicy,
 ): Promise<void> => sendHttp(url, { method: "GET", caFile, isRefusal: isPingRejectedResponse }, targets);
 

@@ -43,7 +43,7 @@ export type SendAttempt = {
 
 /** Sends a message. If it throws, the message is sent again. */
 export type ChannelSender<Config> = (
-  config: Config & { caFile?: string | undefined },
+  config: Config & { caFile?: string },
   message: ChannelMessage,
   targets: TargetPolicy,
   attempt: SendAttempt,

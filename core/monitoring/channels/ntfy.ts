@@ -9,7 +9,7 @@ const messageBytesMax = 2_800;
 /**
  * Sends JSON to the server's root, because headers can't contain every character. `url` is the address of the topic.
  */
-export const sendToNtfy: ChannelSender<{ url: string; token?: string | undefined }> = (
+export const sendToNtfy: ChannelSender<{ url: string; token?: string }> = (
   { url, token, caFile },
   message,
   targets,

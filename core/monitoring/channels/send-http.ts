@@ -24,7 +24,7 @@ type OutgoingRequest = {
   headers?: Record<string, string>;
   body?: string;
   /** The only trusted CAs. If unset, the usual CAs are trusted. */
-  caFile?: string | undefined;
+  caFile?: string;
   /** Secrets of the request that must not appear in messages, besides the address. */
   secrets?: readonly (string | undefined)[];
   /** Whether the text of a successful response reports a failure. */

@@ -10,7 +10,7 @@ type CoverageInput = {
   /** When the cluster was last added. null: it was removed. */
   createdAt: Date | null;
   /** The audit entry about adding the cluster, which outlasts its removal. */
-  addition?: Date | undefined;
+  addition?: Date;
   /** Whether Snapkeep monitors the datacenter now. */
   isListed: boolean;
   /** The audit entries about removing the cluster and the datacenter, newest first. */

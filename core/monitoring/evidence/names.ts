@@ -47,7 +47,7 @@ const pickLaterDay = (day: string, other: string): string => (day > other ? day 
  * earlier than the installation, and lasts until today if Snapkeep was installed after that quarter.
  */
 export function resolveReportPeriod(
-  { from, to }: { from?: string | undefined; to?: string | undefined },
+  { from, to }: { from?: string; to?: string },
   installedAt: string | null,
   nowMs: number,
 ): Period {

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 
 export type ReportSpan = { from: Date; until: Date };
-export type ScopeFilter = { clusterId?: string | undefined; datacenter?: string | undefined };
+export type ScopeFilter = { clusterId?: string; datacenter?: string };
 
 /** The time of the row that follows a slice's number of rows from the start of a span. undefined: there are fewer. */
 export type SliceEnd = (span: ReportSpan) => Promise<Date | undefined>;

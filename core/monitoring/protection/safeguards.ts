@@ -31,7 +31,7 @@ type SafeguardContent = {
   title: string;
   short: string;
   detail?: string;
-  at?: Date | undefined;
+  at?: Date;
   action?: NonNullable<Safeguard["action"]>;
   /** Until when it stays met, even if nothing more happens. */
   holdsUntilMs?: number;

@@ -6,7 +6,7 @@ import type { ApprovalService } from "./service.ts";
 export function createApprovalOperations({ approvals }: { approvals: ApprovalService }) {
   const decisionDefaults = {
     input: decisionInput,
-    reason: (input: { reason?: string | undefined }) => input.reason || null,
+    reason: (input: { reason?: string }) => input.reason || null,
     output: approvalRef,
     // The minimum permission for a decision. The permission for the change itself is checked when it is made or declined.
     permission: "alert.silence",

@@ -74,7 +74,7 @@ export type ApprovalChangeRequest = ChangeEffect & {
   /** Default: after a week. */
   expiresAt?: Date;
   /** What the requester needs, if that is more than the operation's permission for its target. */
-  access?: { permission: Permission; scopes: Scope[] } | undefined;
+  access?: { permission: Permission; scopes: Scope[] };
 };
 type RequestTarget = Pick<ApprovalChangeRequest, "operation" | "clusterId" | "datacenter">;
 type Requesting = Pick<OperationRunContext, "caller" | "subject" | "tx">;

@@ -17,7 +17,7 @@ export function createClients(deps: {
   targets: TargetPolicy;
   managed: Pick<ManagedSettings, "applyRenewedCredentials">;
   /** With several instances: resolves while this one is certainly the active one. */
-  whenActive?: (() => Promise<void>) | undefined;
+  whenActive?: () => Promise<void>;
   isRehearsal?: boolean;
 }) {
   const { environment, readConnection, requireRow, targets } = deps;

@@ -13,7 +13,7 @@ export type KnownDatacenter = Omit<DatacenterHealth, "removal"> & {
   sinceMs: number;
   stateBefore: DatacenterHealth["state"];
   raftServers: RaftServers;
-  trail?: ServerTrail | undefined;
+  trail?: ServerTrail;
 } & Pick<HealthReading, "indexAskedMs">;
 export type KnownDatacenters = ReturnType<typeof createKnownDatacenters>;
 

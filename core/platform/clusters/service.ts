@@ -41,7 +41,7 @@ export function createClusterService(deps: {
   /** The proxies of this process, for all clusters. */
   proxies: Proxies;
   /** With several instances: resolves while this one is certainly the active one. */
-  whenActive?: (() => Promise<void>) | undefined;
+  whenActive?: () => Promise<void>;
   isRehearsal?: boolean;
 }) {
   const { store, box, clock, targets, managed, proxies, whenActive, isRehearsal } = deps;

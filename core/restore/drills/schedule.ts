@@ -23,7 +23,7 @@ export type DrillScheduleDeps = {
   /** Whether a restore is running or was interrupted. It has priority over drills. */
   isRestoring: () => Promise<boolean>;
   /** Only for tests. */
-  everyMs?: number | undefined;
+  everyMs?: number;
 };
 
 /** Starts scheduled drills. Only the latest time since the last drill is due, so a pause doesn't cause many drills. */

@@ -126,7 +126,7 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
     /** Without a folder, it is for all folders of the caller. Call `start` after the commit. */
     async prepareTake(
       dc: Datacenter,
-      input: { note: string; folder?: string | undefined },
+      input: { note: string; folder?: string },
       context: OperationRunContext,
     ): Promise<PreparedJob> {
       const { caller, subject } = context;

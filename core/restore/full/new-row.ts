@@ -31,7 +31,7 @@ export type NewRestoreRow = {
   clusterId: string;
   datacenter: string;
   reason: string;
-  withoutSafetyReason?: string | undefined;
+  withoutSafetyReason?: string;
   preflightId: string | null;
   accepted: readonly string[];
   liveIndex: bigint | null;
@@ -122,7 +122,7 @@ export function createRestoreRowWriter(deps: NewRestoreRowDeps) {
   };
 }
 
-type Tokens = { token?: string | undefined; tokenAfter?: string | undefined };
+type Tokens = { token?: string; tokenAfter?: string };
 export const toRestoreSecrets = ({ token, tokenAfter }: Tokens): RestoreSecrets => ({
   token: token === "" ? undefined : token,
   tokenAfter: tokenAfter === "" ? undefined : tokenAfter,

@@ -82,7 +82,7 @@ export function createPreflightBinding(deps: {
         accepted: readonly PreflightCheckName[];
         strict: boolean;
         /** `assertNewTokenInSnapshot` refuses one that the snapshot lacks. */
-        tokenAfter?: string | undefined;
+        tokenAfter?: string;
       },
       archiveSha256: string,
     ): Promise<PreflightBinding> {

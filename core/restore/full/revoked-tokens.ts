@@ -15,7 +15,7 @@ export type RevokedTokenQuestion = Pick<RestoreRecord, "clusterId" | "datacenter
   undone: RestoreRecord | null;
   token: string | undefined;
   /** Default: those that Consul lists now. */
-  liveIds?: string[] | undefined;
+  liveIds?: string[];
   acceptedIds?: string[];
 };
 

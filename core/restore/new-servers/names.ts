@@ -11,9 +11,9 @@ export const oldIdsText =
 
 type NodeCounts = {
   staleNodes: number;
-  sameAddressNodes?: number | undefined;
+  sameAddressNodes?: number;
   unsyncedNodes: number;
-  absentNodes?: number | undefined;
+  absentNodes?: number;
 };
 
 /** The worst that is wrong with the nodes after a restore, or null. `isCritical`: lookups return dead hosts. */

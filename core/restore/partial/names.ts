@@ -87,7 +87,7 @@ export const partialRestoreResults = [
 export const canShowItemValues = ({ kind, action }: { kind: string; action: string }): boolean =>
   action !== "unchanged" && ["kv", "config-entry", "acl-policy"].includes(kind);
 
-export type RevertSelection = { folder: string; only?: string[] | undefined; change?: string | undefined };
+export type RevertSelection = { folder: string; only?: string[]; change?: string };
 
 /** A revert has one selection for each folder. `only` and `change` need a single one. Other plans have none. */
 export const listRevertSelections = (selections: readonly object[]): RevertSelection[] =>

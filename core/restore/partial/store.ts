@@ -11,7 +11,7 @@ import { planKeptDays } from "./names.ts";
 export type PartialRestoreRecord = Row;
 export type PartialRestoreStore = ReturnType<typeof createPartialRestoreStore>;
 
-type PageQuery = { snapshotId?: string | undefined; before: TimeCursor | null; limit: number };
+type PageQuery = { snapshotId?: string; before: TimeCursor | null; limit: number };
 
 export function createPartialRestoreStore(db: Database) {
   const { prisma } = db;

@@ -4,14 +4,14 @@ import path from "node:path";
 import { type AppError, createConflictError } from "#core/kernel/errors.ts";
 
 type License = {
-  readonly CONSUL_LICENSE?: string | undefined;
-  readonly CONSUL_LICENSE_PATH?: string | undefined;
+  readonly CONSUL_LICENSE?: string;
+  readonly CONSUL_LICENSE_PATH?: string;
 };
 export type ConsulBinary = { readonly file: string; readonly version: string; readonly license?: License };
 /** The environment variables that locate consul and its license. */
 export type ConsulBinaryEnv = License & {
-  readonly CONSUL_BIN?: string | undefined;
-  readonly PATH?: string | undefined;
+  readonly CONSUL_BIN?: string;
+  readonly PATH?: string;
 };
 
 const versionTimeoutMs = 20_000;

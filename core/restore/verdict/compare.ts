@@ -51,7 +51,7 @@ export type RestoreComparisonOptions = {
   primary: ConsulPrimary | null;
   signal: AbortSignal;
   /** If not set, a worker thread does the work. The single-file program can't start one. */
-  inProcess?: boolean | undefined;
+  inProcess?: boolean;
 };
 
 /**

@@ -122,7 +122,7 @@ export function toNextSteps(neededSteps: Partial<Record<NextStepName, boolean>>)
  * @param options.keepsCommand also gives the command for an unknown origin, where the user has no way to state it.
  */
 export function buildAgentJoinSteps(
-  lines: readonly { stranded?: string[] | undefined }[],
+  lines: readonly { stranded?: string[] }[],
   { isOriginUnknown, keepsCommand = false }: { isOriginUnknown: boolean; keepsCommand?: boolean },
 ): ExplainedStep[] {
   const addresses = lines.flatMap(({ stranded }) => stranded ?? []);

@@ -33,7 +33,7 @@ export type RestoreAttempt = {
    * Only if `isRestoreUnanswered`. `possible`: Consul may still apply the archive. `overdue`: it hasn't for
    * `lateRestoreMs`.
    */
-  lateRestore?: "possible" | "overdue" | undefined;
+  lateRestore?: "possible" | "overdue";
 };
 
 /** How long a proxy may take to pass an archive on, and Consul to apply it. */

@@ -12,7 +12,7 @@ const permanentErrorCodes: ReadonlySet<ErrorCode> = new Set(["not_found", "archi
 export type FailedRestoreComparison = {
   problem: string;
   code: ErrorCode;
-  reason?: ErrorReason | undefined;
+  reason?: ErrorReason;
   /** The comparison before the failed one saw a new leader without the restored data. */
   isMissingOnNewLeader?: boolean;
 };
@@ -24,7 +24,7 @@ export type RetryLimits = {
   readDeniedForMs: () => Promise<number>;
   signal: AbortSignal;
   onRetry: (problem: string) => Promise<void>;
-  sleep?: Timer["sleep"] | undefined;
+  sleep?: Timer["sleep"];
 };
 
 /**

@@ -40,7 +40,7 @@ export type PlatformServicesDeps = {
   dataFolder: string;
   /** The version of Snapkeep. */
   version: string;
-  whenActive?: (() => Promise<void>) | undefined;
+  whenActive?: () => Promise<void>;
 };
 
 /** The services that only need the database, for the server and the command line. */

@@ -21,7 +21,7 @@ type Props = {
   keyId: string;
   scope: Scope;
   /** The same key in another snapshot, to mark what has changed since. */
-  earlier?: InSnapshot | undefined;
+  earlier?: InSnapshot;
   footer: ReactNode;
 };
 

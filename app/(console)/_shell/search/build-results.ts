@@ -41,9 +41,9 @@ type Sources = {
   /** The server's results for the text. */
   keys?: readonly FoundKey[];
   snapshots?: readonly GlobalSearchResult[];
-  sections?: readonly ManualSection[] | undefined;
+  sections?: readonly ManualSection[];
   /** All that the viewer can see. */
-  usernames?: readonly string[] | undefined;
+  usernames?: readonly string[];
 };
 
 /** The most likely result comes first, because Enter opens it. */

@@ -59,7 +59,7 @@ type Props = {
   onChange: (value: GrantDraft[]) => void;
   /** The roles that the user can give to a token. If unset, the roles are for a user. */
   grantable?: GrantableScopesByRole;
-  error?: string | undefined;
+  error?: string;
 };
 
 /**

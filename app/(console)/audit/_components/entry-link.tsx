@@ -3,7 +3,7 @@ import type { MouseEvent, ReactNode } from "react";
 type Props = {
   entry: number;
   onOpen: (entry: number) => void;
-  className?: string | undefined;
+  className?: string;
   label?: string;
   children: ReactNode;
 };

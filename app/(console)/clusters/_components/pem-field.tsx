@@ -9,8 +9,8 @@ type Props = {
   label: string;
   value: string;
   onChange: (pem: string) => void;
-  hint?: string | undefined;
-  error?: string | undefined;
+  hint?: string;
+  error?: string;
 };
 
 /** A PEM from a file or the clipboard. The browser reads the file and only sends its text. */

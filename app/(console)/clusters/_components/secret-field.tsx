@@ -10,7 +10,7 @@ type Props = {
   stored: boolean;
   value: SecretDraft;
   onChange: (value: SecretDraft) => void;
-  error?: string | undefined;
+  error?: string;
   placeholder?: string;
 };
 

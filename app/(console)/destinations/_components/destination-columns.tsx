@@ -62,7 +62,7 @@ export const destinationColumns: readonly TableColumn<Destination | SnapkeepHost
 type NameProps = {
   icon: ReactNode;
   location: string;
-  service?: string | null | undefined;
+  service?: string | null;
   children: ReactNode;
 };
 

@@ -28,7 +28,7 @@ import { RemoveLocalField } from "./remove-local-field.tsx";
 export type DestinationSuggestion = Pick<Destination, "name" | "kind">;
 
 type Props = DialogProps & {
-  suggestion?: DestinationSuggestion | undefined;
+  suggestion?: DestinationSuggestion;
   saved: Destination | null;
   /** Called with the new destination as the server returns it. `enable`: call it once it is encrypted; null: it won't be. */
   onAdded?: (destination: Destination, enable: EnableDestinationAction | null) => void;

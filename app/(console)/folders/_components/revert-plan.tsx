@@ -32,7 +32,7 @@ type ListProps = {
   label: string;
   rows: readonly RevertRow[];
   describeRow: (row: RevertRow) => string;
-  choice?: KeyChoice | undefined;
+  choice?: KeyChoice;
 };
 
 export function RevertKeys({ revert, label, rows, describeRow, choice }: ListProps) {

@@ -44,8 +44,8 @@ export type RetainedCopy = {
   leftAt: number | null;
   leftSeenAt: number | null;
   /** Set by `withCopyClocks`. */
-  nowByItsClock?: number | undefined;
-  clockSetBacks?: number | undefined;
+  nowByItsClock?: number;
+  clockSetBacks?: number;
   bytes: number;
   lockedUntil: number | null;
   nextTryAt: number | null;

@@ -48,7 +48,7 @@ export type IntegrityDeps = {
   /** Whether a restore is running, which needs the processor and the disk. */
   isRestoring: () => Promise<boolean>;
   /** Only for tests. */
-  checksEveryMs?: number | undefined;
+  checksEveryMs?: number;
 };
 
 type ArchiveFacts = Awaited<ReturnType<ArchiveStore["stat"]>>;

@@ -42,10 +42,10 @@ export async function storeArchive(options: {
   onBytes: (bytes: number) => void;
   /** All bytes have arrived, but the verifier can still be working on the last ones. */
   onAllRead?: () => void;
-  onOutline?: OnOutline | undefined;
+  onOutline?: OnOutline;
   assertWanted?: AssertWanted;
   /** For the client that requested it. */
-  delivery?: Delivery | undefined;
+  delivery?: Delivery;
 }): Promise<StoreResult> {
   const { id, store, signal, onBytes, fingerprintKey, delivery } = options;
   const source = options.source[Symbol.asyncIterator]();

@@ -9,12 +9,12 @@ export type TemporaryOptions = {
   clusterId: string;
   datacenter: string;
   /** Replaces the cluster's token for this request. */
-  token?: string | undefined;
+  token?: string;
   /** Not the store of the history, where every archive counts as a snapshot. */
   store: ArchiveStore;
   signal: AbortSignal;
   onBytes: (bytes: number) => void;
-  onOutline?: OnOutline | undefined;
+  onOutline?: OnOutline;
 };
 
 export type TemporarySnapshot = Omit<FetchedSnapshot, "writer"> & {

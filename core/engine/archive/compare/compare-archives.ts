@@ -18,13 +18,13 @@ export type CompareArchivesOptions = {
   /** Whether `onDifference` also gets churn. It is always counted. */
   readonly includeChurn?: boolean;
   /** Neither decodes nor compares nodes, services and checks. Only for archives that have been verified. */
-  readonly withoutCatalog?: boolean | undefined;
+  readonly withoutCatalog?: boolean;
   /** The Consul version that wrote B, if known. Otherwise, B's catalog may contain it. */
-  readonly version?: string | undefined;
+  readonly version?: string;
   /**
    * The datacenter that replicates some of its records to this one. null or unset: the datacenter owns all its records.
    */
-  readonly primary?: ReplicatingDatacenter | null | undefined;
+  readonly primary?: ReplicatingDatacenter | null;
   readonly signal?: AbortSignal;
   readonly limits?: Partial<ArchiveLimits>;
   /** How many keys of one archive can be held in memory if its keys aren't in order. Default: 4 million. */

@@ -25,12 +25,12 @@ export type OnDifference = (difference: Difference) => void | Promise<void>;
 
 export type PassOptions = {
   readonly start: StartVerifier;
-  readonly onDifference?: OnDifference | undefined;
-  readonly includeChurn?: boolean | undefined;
-  readonly withoutCatalog?: boolean | undefined;
-  readonly version?: string | undefined;
-  readonly primary?: ReplicatingDatacenter | null | undefined;
-  readonly signal?: AbortSignal | undefined;
+  readonly onDifference?: OnDifference;
+  readonly includeChurn?: boolean;
+  readonly withoutCatalog?: boolean;
+  readonly version?: string;
+  readonly primary?: ReplicatingDatacenter | null;
+  readonly signal?: AbortSignal;
   readonly keysInMemoryMax: number;
   /**
    * `merge` needs keys in order, and memory for a few MiB of them. `stop-unsorted` does the same, but stops at the

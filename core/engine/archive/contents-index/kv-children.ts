@@ -16,9 +16,9 @@ export type ChildrenQuery = {
   /** 1 to 1,000. */
   readonly limit: number;
   /** The `next` of the page before. */
-  readonly after?: string | undefined;
+  readonly after?: string;
   /** The end of a folder's name, up to 16 bytes. Default: "/". */
-  readonly separator?: string | undefined;
+  readonly separator?: string;
 };
 
 /**

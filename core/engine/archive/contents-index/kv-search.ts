@@ -11,15 +11,15 @@ import { pageKeyBytesFull } from "./limits.ts";
 
 export type SearchQuery = {
   /** Only keys that begin with this. */
-  readonly prefix?: KeyInput | undefined;
+  readonly prefix?: KeyInput;
   /** A glob for the whole key, see `parseGlob`. If unset, every key below the prefix matches. */
-  readonly pattern?: string | undefined;
+  readonly pattern?: string;
   readonly limit: number;
-  readonly after?: string | undefined;
+  readonly after?: string;
   /** Skips the keys that sort before this one. A cursor in `after` takes its place. */
-  readonly from?: Uint8Array | undefined;
+  readonly from?: Uint8Array;
   /** The page ends after this time, whatever it found. Default: 250 ms. At least one block is always searched. */
-  readonly budgetMs?: number | undefined;
+  readonly budgetMs?: number;
 };
 
 /** The time is checked once per this many slices. Each has up to 256 keys. */

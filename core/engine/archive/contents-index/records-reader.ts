@@ -11,13 +11,13 @@ import type { KindDirectory } from "./tail-reader.ts";
 
 export type RecordsQuery = {
   readonly limit: number;
-  readonly after?: string | undefined;
+  readonly after?: string;
   /** Only records with this text in their identity or in any text or number of their fields. Case-insensitive. */
-  readonly filter?: string | undefined;
+  readonly filter?: string;
   /** Hides more than the index does. The filter only finds what this leaves. */
-  readonly redact?: ((fields: RecordFields) => RecordFields) | undefined;
+  readonly redact?: (fields: RecordFields) => RecordFields;
   /** See `SearchQuery`. */
-  readonly budgetMs?: number | undefined;
+  readonly budgetMs?: number;
 };
 
 export type RecordsReader = (kind: RecordKind, query: RecordsQuery) => Promise<IndexedRecordsPage>;

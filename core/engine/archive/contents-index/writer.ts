@@ -18,7 +18,7 @@ export type ContentsIndexWriterOptions = {
   /** Calculates the keyed fingerprint that replaces a secret. */
   readonly computeFingerprint: Fingerprinter;
   /** Without it, the index has the format of 1.9, and the records need no values. */
-  readonly computeValueFingerprint?: ValueFingerprinter | undefined;
+  readonly computeValueFingerprint?: ValueFingerprinter;
   /** How much memory unsorted keys can use before they are written. For tests. */
   readonly lateBytesFull?: number;
   /** Lists long keys in full, as earlier versions did. For tests. */

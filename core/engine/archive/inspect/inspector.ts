@@ -9,9 +9,9 @@ import { ObjectTally } from "./object-tally.ts";
 
 export type InspectorOptions = {
   /** How many parts of a key form its prefix. Default: 2. 0 groups all keys together. */
-  readonly kvDepth?: number | undefined;
+  readonly kvDepth?: number;
   /** Only keys that start with this text are grouped by prefix. */
-  readonly kvFilter?: string | undefined;
+  readonly kvFilter?: string;
 };
 
 /** The parts of a report that an inspection needs. */

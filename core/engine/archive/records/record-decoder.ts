@@ -9,9 +9,9 @@ import type { KvRecord, OtherRecord, RecordVisitor } from "./visitor.ts";
 import { callVisitor } from "./visitor-error.ts";
 
 export type RecordDecoderOptions = {
-  readonly visitor?: RecordVisitor | undefined;
+  readonly visitor?: RecordVisitor;
   /** Whether KV records include their values. */
-  readonly values?: boolean | undefined;
+  readonly values?: boolean;
 };
 
 /**

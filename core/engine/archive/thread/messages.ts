@@ -26,8 +26,8 @@ export type CompareJob = {
   readonly kind: "compare";
   readonly limits?: Partial<ArchiveLimits>;
   /** The Consul version of the second archive, if known. */
-  readonly version?: string | undefined;
-  readonly primary?: ReplicatingDatacenter | null | undefined;
+  readonly version?: string;
+  readonly primary?: ReplicatingDatacenter | null;
   readonly withoutCatalog?: boolean;
 };
 

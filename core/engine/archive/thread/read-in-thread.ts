@@ -7,7 +7,7 @@ import type { ThreadJob, ThreadResults } from "./messages.ts";
 type Open = () => Promise<AsyncIterable<Uint8Array>>;
 
 type ReadOptions = ThreadOptions & {
-  readonly signal?: AbortSignal | undefined;
+  readonly signal?: AbortSignal;
   readonly onBytes?: (bytes: number) => void;
 };
 

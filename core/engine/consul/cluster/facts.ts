@@ -200,7 +200,7 @@ export async function readTokenSelf(
  */
 export async function readHasPermission(
   client: ConsulClient,
-  permission: { resource: string; access: string; token?: string | undefined },
+  permission: { resource: string; access: string; token?: string },
 ): Promise<boolean | null> {
   const path = "/v1/internal/acl/authorize";
   const body = JSON.stringify([{ Resource: permission.resource, Access: permission.access }]);

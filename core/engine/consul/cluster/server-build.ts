@@ -5,7 +5,7 @@ import { readAgentSelf } from "./facts.ts";
 import { readGossipMembers } from "./members.ts";
 import { statusTimeoutMs } from "./server-status.ts";
 
-type Where = { client: ConsulClient; datacenter: string; token?: string | undefined };
+type Where = { client: ConsulClient; datacenter: string; token?: string };
 
 /**
  * The version of a datacenter's servers with their edition, such as `1.21.4+ent`. Autopilot and the catalog leave the

@@ -88,10 +88,5 @@ function toServer({ Config, Member, Stats: { raft } }: AgentSelf): ServerStatus[
 }
 
 /** The address of a server in the gossip pool, as raft writes it. */
-export const formatMemberRaftAddress = ({
-  Addr,
-  Tags,
-}: {
-  Addr: string;
-  Tags: { port?: string | undefined };
-}): string => `${Addr.includes(":") ? `[${Addr}]` : Addr}:${Tags.port}`;
+export const formatMemberRaftAddress = ({ Addr, Tags }: { Addr: string; Tags: { port?: string } }): string =>
+  `${Addr.includes(":") ? `[${Addr}]` : Addr}:${Tags.port}`;

@@ -16,7 +16,7 @@ import { createTransport } from "./transport.ts";
 
 export type ConsulRequestOptions = Omit<Dispatcher.RequestOptions, "origin" | "path" | "headers"> & {
   /** Replaces the connection's token for this request. */
-  token?: string | undefined;
+  token?: string;
   headers?: Record<string, string>;
 };
 export type RawConsulResponse = Dispatcher.ResponseData;

@@ -9,7 +9,7 @@ import { extractHtmlTitle } from "../responses/html-title.ts";
 export type ConsulTextResponse = {
   status: number;
   text: string;
-  server?: string | null | undefined;
+  server?: string | null;
   isSnapshot?: true;
 };
 

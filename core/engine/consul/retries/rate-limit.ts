@@ -26,13 +26,13 @@ const defaultPatienceMs = 5_000;
 
 export type RateLimitPatience = {
   /** How long a request is repeated while a rate limit rejects it. By default, a few seconds. */
-  patienceMs?: number | undefined;
+  patienceMs?: number;
 };
 type Waiting<T> = RateLimitPatience & {
   /** Ends the wait. One last attempt follows. */
-  signal?: AbortSignal | undefined;
+  signal?: AbortSignal;
   /** For requests that return a refusal instead of throwing it. */
-  isRefused?: ((answer: T) => boolean) | undefined;
+  isRefused?: (answer: T) => boolean;
   onWait?: () => void;
 };
 

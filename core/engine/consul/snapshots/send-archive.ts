@@ -23,7 +23,7 @@ export type SendArchiveOutcome = {
   state: "succeeded" | "refused" | "failed" | "unknown" | "cancelled";
   text: string;
   consulStatus: number | null;
-  reason?: ErrorReason | undefined;
+  reason?: ErrorReason;
   /** The time limit of Consul that ended the restore, if any: `http_config.read_timeout of …`. */
   cutBy?: string;
   /** Only for `unknown`: whether the whole archive was sent. */

@@ -29,7 +29,7 @@ const deniedClients = new WeakSet<object>();
  */
 export async function readTransferLimits(
   client: Pick<ConsulClient, "getJson">,
-  { remembersDenial, ...options }: { address: string; token?: string | undefined; remembersDenial?: boolean },
+  { remembersDenial, ...options }: { address: string; token?: string; remembersDenial?: boolean },
 ): Promise<TransferLimits | null> {
   const remembers = remembersDenial === true && !options.token;
   if (remembers && deniedClients.has(client)) return null;

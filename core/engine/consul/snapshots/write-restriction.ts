@@ -12,7 +12,7 @@ import { hasConsulErrorText } from "../errors/consul-texts.ts";
  */
 export async function findWriteRestriction(
   client: ConsulClient,
-  { datacenter, token }: { datacenter: string; token?: string | undefined },
+  { datacenter, token }: { datacenter: string; token?: string },
   addresses: readonly string[] = client.listAddressesInOrder(datacenter),
 ): Promise<{ title: string; detail: string; todo: string } | null> {
   const path = `/v1/txn?stale&dc=${encodeURIComponent(datacenter)}`;

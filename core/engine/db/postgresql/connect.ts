@@ -22,10 +22,10 @@ import { planTlsAttempts } from "./tls-attempts.ts";
 export type PostgresqlSource = {
   url: string;
   /** The URL as its file has it now. New connections use its user and password. */
-  renewedUrl?: (() => string | undefined) | undefined;
-  verified?: { has(server: string): boolean; add(server: string): unknown } | undefined;
+  renewedUrl?: () => string | undefined;
+  verified?: { has(server: string): boolean; add(server: string): unknown };
   /** An existing database can have its tables in `public`, although its URL names another schema. */
-  keepsTables?: boolean | undefined;
+  keepsTables?: boolean;
 };
 
 /** As long as a transaction can take. */

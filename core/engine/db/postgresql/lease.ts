@@ -26,13 +26,13 @@ export type LeaseOptions = PostgresqlSource & {
   /** Where other instances reach this one. */
   address: string;
   /** Asked before each attempt. @returns why nothing may be written yet, or null. */
-  obstacle?: ((ask: LeaseConnection["queryWithTimeout"]) => Promise<string | null>) | undefined;
+  obstacle?: (ask: LeaseConnection["queryWithTimeout"]) => Promise<string | null>;
   /** Called twice per second until this instance is active. */
-  onWaiting?: ((status: ActiveInstanceStatus) => void) | undefined;
+  onWaiting?: (status: ActiveInstanceStatus) => void;
   /** Called when this instance can no longer be the active one. The process must end at once. */
   onLost: (reason: string) => void;
   /** Ends the waiting with a rejection. */
-  signal?: AbortSignal | undefined;
+  signal?: AbortSignal;
   log: Logger;
   timer?: Timer;
 };

@@ -32,7 +32,7 @@ export async function migratePostgresql(
     url: string;
     folder: string;
     mayMigrate: boolean;
-    assertKey?: ((storedKeyMark: string | null) => void) | undefined;
+    assertKey?: (storedKeyMark: string | null) => void;
   },
 ): Promise<string[]> {
   const address = formatDatabaseAddress(options.url);

@@ -24,7 +24,7 @@ const isContainer = /^(?:[a-z0-9](?:-?[a-z0-9]){2,62}|\$root)$/;
  * because the Azure portal shows all of them side by side.
  */
 export function parseAzureAccess(
-  typed: AzureAccessInput & { signIn?: "key" | "identity" | undefined },
+  typed: AzureAccessInput & { signIn?: "key" | "identity" },
 ): AzureAccess | AccessProblem {
   const fields = ["key", "account", "container"] as const;
   let merged = emptyAccess;

@@ -21,7 +21,7 @@ export async function putInParts(
   object: CreateMultipartUploadCommandInput,
   source: Readable,
   { partBytes, signal }: Options,
-): Promise<{ VersionId?: string | undefined }> {
+): Promise<{ VersionId?: string }> {
   const untilStopped = { abortSignal: signal };
   const fill = createBufferFiller(addAbortSignal(signal, source));
   const first = await fill(Buffer.allocUnsafeSlow(partBytes));

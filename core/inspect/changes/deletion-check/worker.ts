@@ -34,7 +34,7 @@ export type DeletionChecksDeps = DeletionCheckDeps & {
   /** The state of a check has changed. */
   onNews: () => void;
   /** How often to look for checks that are due. */
-  everyMs?: number | undefined;
+  everyMs?: number;
   log: Logger;
 };
 

@@ -49,7 +49,7 @@ export const lessonParts = ["ages", "cleanupAges", "sizes", "gained", "lost"] as
 export type Lesson = { [part in (typeof lessonParts)[number]]?: NumbersByGroup | undefined };
 
 /** `levels` is missing up to 2.0, whose groups ended at the second level, and included all their subfolders. */
-type PastLesson = Lesson & { atMs: number; levels?: number | undefined };
+type PastLesson = Lesson & { atMs: number; levels?: number };
 
 export type AgeFacts = {
   atMs: number;

@@ -42,7 +42,7 @@ export function createLossFollowUpWorker(deps: {
   findWentBackTime: (dc: Datacenter) => Promise<Date | null>;
   /** When the deletion check found a key that was recreated after the latest snapshot. */
   findRecreatedTime: (dc: Datacenter) => Date | undefined;
-  everyMs?: number | undefined;
+  everyMs?: number;
   clock: SeenClock;
   log: Logger;
 }) {

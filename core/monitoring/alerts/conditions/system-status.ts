@@ -50,9 +50,9 @@ export type MonitoredDatacenter = {
   objectiveMinutes: number;
   lastGood: VerifiedSnapshot | null;
   /** The latest verified snapshot, if Consul can't load it. It is later than `lastGood`. */
-  unloadable?: VerifiedSnapshot | undefined;
+  unloadable?: VerifiedSnapshot;
   /** Only without `lastGood`: the time of the latest good snapshot that was uploaded or imported. */
-  importedAt?: string | undefined;
+  importedAt?: string;
   lastAttempt: {
     id: string;
     takenAt: string;
@@ -69,7 +69,7 @@ export type MonitoredDatacenter = {
   /** Copies that are bad, or that have failed for a day, the reason, and the snapshots without any good archive. */
   copies: { bad: number; text: string | null; lostSnapshotIds?: string[] };
   /** The destinations of those copies, if all of them are only late. */
-  awaitedDestinations?: readonly string[] | undefined;
+  awaitedDestinations?: readonly string[];
   /** Copies whose lock ends within a day because it could not be extended. */
   unlocked: { count: number; text: string | null };
 };

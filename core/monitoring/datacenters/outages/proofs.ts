@@ -17,13 +17,13 @@ export type ProofDeps = OfferDeps & {
 };
 /** A later snapshot or a health check that contradicts a snapshot. */
 export type WentBackSighting = Pick<TakenSnapshot, "raftIndex" | "serverIds" | "takenAt" | "durationMs"> & {
-  highestFork?: number | undefined;
+  highestFork?: number;
   /** It is a snapshot that has keys and isn't depleted. */
   hasData?: boolean;
   /** The contradicted snapshot shows an accident. */
   showsAccident?: true;
   /** An earlier snapshot that contradicts it, too, such as that of empty servers. No later preflight has shown its writes. */
-  lostBy?: TakenSnapshot | undefined;
+  lostBy?: TakenSnapshot;
   /** The snapshots of later accidents, which the same sighting may have contradicted. */
   newerIds?: readonly string[];
 };

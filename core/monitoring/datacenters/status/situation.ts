@@ -19,9 +19,9 @@ export type DatacenterSituation = {
     | ({ id: string; takenAt: string } & Partial<Pick<SnapshotRow, "loadProblem" | "missingAuthMethods">>)
     | null;
   /** The latest attempt, if it has left a snapshot that Consul can't load. */
-  unloadable?: Pick<SnapshotRow, "id" | "loadProblem"> | undefined;
+  unloadable?: Pick<SnapshotRow, "id" | "loadProblem">;
   /** A copy in a destination that is later than `lastGood`. It may be stale, so it makes no status better. */
-  laterCopy?: { id: string; takenAt: string } | undefined;
+  laterCopy?: { id: string; takenAt: string };
   toRestore: SnapshotChoice | null;
   /** Consul's words if it rejects the ACL token now, or did so for the latest snapshot. */
   denial: string | null;
@@ -32,11 +32,11 @@ export type DatacenterSituation = {
   /** null: the servers haven't been asked yet. */
   quorum: Quorum | null;
   /** From the start of an outage until Snapkeep knows which servers have the leader. */
-  outage?: (OutageSnapshots & { survivors: readonly Survivor[] }) | undefined;
-  newerStale?: NewerStaleSnapshot | undefined;
-  offer?: OutageOffer | undefined;
+  outage?: OutageSnapshots & { survivors: readonly Survivor[] };
+  newerStale?: NewerStaleSnapshot;
+  offer?: OutageOffer;
   /** The older snapshot that is offered after that one. */
-  nextOffer?: OutageOffer | undefined;
+  nextOffer?: OutageOffer;
   /** The leader came back from an outage with a lower raft index than the latest snapshot has. */
   isBackBelow?: boolean;
   /** A card has the latest snapshot's age in a field that ticks, so its sentence leaves the age out. */

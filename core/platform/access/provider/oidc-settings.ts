@@ -17,7 +17,7 @@ export type GroupRole = {
   /** A cluster's name or ID as configured; null: all clusters. */
   cluster: string | null;
   datacenter: string | null;
-  folder?: string | undefined;
+  folder?: string;
 };
 
 export type OidcSettings = {

@@ -47,7 +47,7 @@ export type ProviderOutcome =
   | {
       problem: ProviderProblem;
       who: string | null;
-      groupsText?: string | undefined;
+      groupsText?: string;
       error: string | null;
       setCookies: string[];
     };

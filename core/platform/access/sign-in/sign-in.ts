@@ -23,11 +23,11 @@ export type SignedIn = { caller: UserCaller; setCookies: string[] };
 export type SignInAnswer =
   ({ next: "done" } & SignedIn) | { next: "code" | "password"; caller: null; setCookies: string[] };
 
-export type PasswordAttempt = { username: string; password: string; newPassword?: string | undefined };
+export type PasswordAttempt = { username: string; password: string; newPassword?: string };
 export type CodeAttempt = {
-  code?: string | undefined;
-  recoveryCode?: string | undefined;
-  newPassword?: string | undefined;
+  code?: string;
+  recoveryCode?: string;
+  newPassword?: string;
 };
 
 /** Signs in local users: with a password, a code after it, or a passkey. */

@@ -33,7 +33,7 @@ export function createFolderFiles({
 }: {
   store: AuditStore;
   folder: string;
-  host?: string | undefined;
+  host?: string;
 }) {
   const isOnlyFolder = store.dialect.database === "sqlite";
   let folderIdPromise: Promise<string> | null = null;

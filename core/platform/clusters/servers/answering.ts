@@ -12,8 +12,8 @@ import { nullIfExpected } from "#core/kernel/errors.ts";
 export type ServerQuestion = {
   client: ConsulClient;
   datacenter: string;
-  token?: string | undefined;
-  address?: string | undefined;
+  token?: string;
+  address?: string;
 };
 
 export const toServersFromAutopilot = (health: {
@@ -21,7 +21,7 @@ export const toServersFromAutopilot = (health: {
 }): RaftServers =>
   extractServers({ servers: health.Servers.map(({ ID, Address }) => ({ id: ID, address: Address })) });
 
-export const countVoters = (health: { Servers: readonly { Voter?: boolean | undefined }[] }): number =>
+export const countVoters = (health: { Servers: readonly { Voter?: boolean }[] }): number =>
   health.Servers.filter(({ Voter }) => Voter !== false).length;
 
 /**

@@ -16,7 +16,7 @@ export type Answerer = {
   /** Default: the address that last responded for the datacenter. */
   address?: string;
   /** The datacenters that an archive names. */
-  archivedNames?: readonly string[] | undefined;
+  archivedNames?: readonly string[];
 };
 
 type Round = { listings: Listings; onCompared: () => void };

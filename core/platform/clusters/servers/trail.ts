@@ -18,7 +18,7 @@ export const serverTrail = z.object({
 });
 export type ServerTrail = z.infer<typeof serverTrail>;
 
-type TrackedDatacenter = { raftServers: RaftServers; trail?: ServerTrail | undefined };
+type TrackedDatacenter = { raftServers: RaftServers; trail?: ServerTrail };
 
 /** An unknown raft address counts as the same one. */
 const haveCommonServer = (first: RaftServers, second: RaftServers): boolean =>

@@ -41,7 +41,7 @@ type ChangesSince = {
   /** The snapshot may not be the target's own, so its age says nothing about what is lost. */
   isForeign?: boolean;
   /** The time of a newer snapshot that could be restored instead. */
-  newerAt?: string | undefined;
+  newerAt?: string;
 };
 
 /** Compares the snapshot's age with the changes since. A null index is unknown. */

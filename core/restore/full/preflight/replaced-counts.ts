@@ -4,7 +4,7 @@ import type { RemovedRecords } from "../contract.ts";
 import { formatUtcMoment } from "./check-result.ts";
 
 /** `added` is missing if it wasn't counted. */
-type Replaced<Kind = LossKind> = { kind: Kind; removed: number; changed: number; added?: number | undefined };
+type Replaced<Kind = LossKind> = { kind: Kind; removed: number; changed: number; added?: number };
 export type RemovedCounts = Omit<RemovedRecords, "wasEmpty">;
 
 /** Agents register their nodes and services again, and the next steps name the workloads that don't. */

@@ -24,7 +24,7 @@ export type ServersVersionOptions = {
   /** A snapshot of the live data that the caller has anyway. Only called if needed. undefined: it has none. */
   getLiveSnapshot: () => Promise<Inspection | undefined>;
   /** For a rollback: the safety snapshot that it restores, and the version that its restore has read. */
-  rollback?: { inspection: Inspection; version: string | null } | undefined;
+  rollback?: { inspection: Inspection; version: string | null };
   signal: AbortSignal;
   timer?: Timer;
 };

@@ -50,11 +50,11 @@ export type RestoreSecrets = {
   tokenAfter: string | undefined;
   areLost?: boolean;
   /** For a rollback: the revoked tokens that its caller has accepted. undefined: they couldn't be counted. */
-  acceptedTokenIds?: string[] | undefined;
+  acceptedTokenIds?: string[];
   /** The request that has asked for the repairs. They run with the permissions of its caller, not of an approver. */
-  repairRequest?: AuditSubject | undefined;
+  repairRequest?: AuditSubject;
   /** The same for the request that has asked to save `tokenAfter` as the cluster's token. */
-  saveTokenRequest?: AuditSubject | undefined;
+  saveTokenRequest?: AuditSubject;
 };
 
 /** For a restore of an earlier process. */

@@ -23,7 +23,7 @@ export type FolderView = {
   /** It also allows values. */
   canRestore: boolean;
   /** Shows a new plan. If it is set, nothing links to the console, which a team's members can't open. */
-  onPlan?: ((id: string) => void) | undefined;
+  onPlan?: (id: string) => void;
 };
 type Props = {
   view: FolderView;

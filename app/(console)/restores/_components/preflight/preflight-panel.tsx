@@ -19,7 +19,7 @@ import { type AcceptedWarningsInfo, type CheckActions, CheckLine, CheckWarning }
 type Props = CheckActions & {
   preflight: PreflightView | undefined;
   starting?: boolean;
-  acceptance?: AcceptedWarningsInfo | undefined;
+  acceptance?: AcceptedWarningsInfo;
   /** Follows the warnings. */
   children?: ReactNode;
 };

@@ -22,7 +22,7 @@ export type ReviewParams = {
   snapshotId: string | null;
   preflightId: string | null;
   /** The target that the link to the form has named. */
-  linkedTarget?: Scope | undefined;
+  linkedTarget?: Scope;
   /** The user has chosen to restore onto new servers, so the preflight waits for their token and addresses. */
   hasNewServers?: boolean;
   /** The user has chosen to copy into another cluster, so the target isn't preselected. */

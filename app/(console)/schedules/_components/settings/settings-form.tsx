@@ -38,7 +38,7 @@ export type SettingsRequest = {
   /** The user came to add a schedule, and may not know of an existing one. */
   addsSchedule?: boolean;
   /** By default, the form edits the whole cluster if that part of the datacenter comes from there. */
-  isWhole?: boolean | undefined;
+  isWhole?: boolean;
   onClose: () => void;
 };
 type Props = SettingsRequest & SavedLists & { dc: ScheduleSettingsTarget };
