@@ -36,14 +36,11 @@ export function toProblemResponse({ status, headers, body }: HttpProblem): Respo
   return new Response(body, { status, headers });
 }
 
-export function createJsonResponse(
-  data: unknown,
-  status: number,
-  context: RequestContext,
-  extra: Headers = new Headers(),
-): Response {
-  extra.set("cache-control", "no-store");
-  extra.set(timeHeader, String(Date.now()));
-  extra.set("x-request-id", context.requestId);
-  return Response.json(data, { status, headers: extra });
+export function createJsonResponse(data: unknown, status: number, context: RequestContext): Response {
+  const headers = {
+    "cache-control": "no-store",
+    [timeHeader]: String(Date.now()),
+    "x-request-id": context.requestId,
+  };
+  return Response.json(data, { status, headers });
 }

@@ -10,7 +10,6 @@ import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import { waitAtMost } from "#core/kernel/concurrency/wait-at-most.ts";
-import type { Env } from "#core/kernel/env.ts";
 import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import { createJobQueue } from "#core/platform/jobs/index.ts";
@@ -26,7 +25,6 @@ const hangingAfterMs = 5 * 60_000;
 
 type Deps = InDestinationDeps & {
   db: Database;
-  env: Env;
   store: Pick<CopyStore, "listDestinations" | "readOrCreateInstallationId">;
   drivers: ReturnType<typeof createDrivers>;
   backupStates: ReturnType<typeof createBackupStates>;
@@ -148,8 +146,6 @@ export function createDestinationBackups(deps: Deps) {
   return {
     /** Backs up now if a backup is due. Runs every 15 seconds. */
     runRound: () => backUpToAllDestinations().then(destinationJobs.idle),
-    /** Makes the next check back up again immediately; only for tests. */
-    makeDue: () => lastTries.clear(),
     readBackupStatus: states.readBackupStatus,
     /** For alerts: the destinations of the database, and the state of their backups. */
     async listBackupStates() {
@@ -188,7 +184,6 @@ export function createDestinationBackups(deps: Deps) {
 /** For databases that Snapkeep doesn't back up. */
 export const noDestinationBackups: ReturnType<typeof createDestinationBackups> = {
   runRound: async () => undefined,
-  makeDue: () => undefined,
   readBackupStatus: async () => ({ backup: null, databaseUse: "none" }),
   listBackupStates: async () => [],
   listDatabaseUses: async () => [],

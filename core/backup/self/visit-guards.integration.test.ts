@@ -63,7 +63,6 @@ async function afterRound({ destination = {}, ownership, isMoved, around }: Visi
   await createDestinationBackups({
     ...fixture,
     store,
-    env,
     backupStates,
     drivers: drivers as Partial<BackupDeps["drivers"]> as BackupDeps["drivers"],
     ownership: {

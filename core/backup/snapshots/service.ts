@@ -113,7 +113,6 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
   const cleanup = createSnapshotCleanup({
     deletion,
     audit,
-    clock,
     log,
     store,
     archives,

@@ -37,7 +37,7 @@ export function createConnectionTester(deps: {
     findClusterName: ClusterNameFinder,
     ownServers: readonly DatacenterServers[],
   ): Promise<ConnectionReport> {
-    const { addresses, tlsVerify, token, forceTls } = connection;
+    const { addresses, tlsVerify, token } = connection;
     const tlsText = tlsVerify ? "TLS verified" : "TLS not verified";
     const clients: ConsulClient[] = [];
     function connect(chosenAddresses: string[]): ConsulClient {
@@ -50,7 +50,7 @@ export function createConnectionTester(deps: {
       connect,
       hasToken: token !== null,
       addresses,
-      describeTls: (address) => (parseConsulAddress(address, forceTls).tls ? tlsText : "without TLS"),
+      describeTls: (address) => (parseConsulAddress(address).tls ? tlsText : "without TLS"),
       nowMs: clock.nowMs,
       findClusterName,
       ownServers,

@@ -12,7 +12,7 @@ export function wireDatabaseBackups(
   deps: Base & SnapshotServices & RetentionServices & DestinationServices,
   options: TestIntervals,
 ) {
-  const { box, clock, dataFolder, db, env, log } = deps;
+  const { box, clock, dataFolder, db, log } = deps;
   const { backupStates, deletion, drivers, images, isRehearsal } = deps;
   const { listingTimes, oldDatabase, version, copyStore } = deps;
   const ownership = createOwnership({
@@ -38,7 +38,6 @@ export function wireDatabaseBackups(
           clock,
           dataFolder,
           db,
-          env,
           log,
           images,
           store: copyStore,

@@ -4,7 +4,6 @@ import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { type AuditService, type AuditSubject, createSystemSubject } from "#core/platform/audit/index.ts";
@@ -32,7 +31,6 @@ type Deps = {
   mountCheck: MountCheck;
   saveEnd: (end: JobEnd) => Promise<void>;
   audit: AuditService;
-  clock: Clock;
   log: Logger;
 };
 

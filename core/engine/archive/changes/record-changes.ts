@@ -17,7 +17,6 @@ export async function countRecordChanges(
   kind: RecordKind,
   before: ContentsIndex,
   after: ContentsIndex,
-  onChanged?: (identity: string) => void,
 ): Promise<ChangeCounts> {
   const onlyBefore: Waiting = new Map();
   const onlyAfter: Waiting = new Map();
@@ -40,7 +39,6 @@ export async function countRecordChanges(
     if (counterpart.length === 0) other.delete(identity);
     const change = counterpartLine === undefined ? null : classifyChange(kind, counterpartLine, line);
     if (change !== null) counts[change] += 1;
-    if (change === "changed") onChanged?.(identity);
   };
   const earlierBlocks = before.readRecordLines(kind);
   const laterBlocks = after.readRecordLines(kind);

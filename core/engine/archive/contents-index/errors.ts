@@ -32,7 +32,7 @@ export function ignoreDamagedIndex(error: unknown): null {
 
 /** The query is invalid: a cursor of another query, a limit out of range, a bad pattern. */
 export class ContentsQueryError extends Error {
-  readonly field: "after" | "limit" | "pattern" | "separator" | "key" | "budgetMs" | "filter";
+  readonly field: "after" | "limit" | "pattern" | "key" | "budgetMs" | "filter";
 
   constructor(field: ContentsQueryError["field"], message: string) {
     super(message);

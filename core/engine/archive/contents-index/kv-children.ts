@@ -17,12 +17,10 @@ export type ChildrenQuery = {
   readonly limit: number;
   /** The `next` of the page before. */
   readonly after?: string;
-  /** The end of a folder's name, up to 16 bytes. Default: "/". */
-  readonly separator?: string;
 };
 
 /**
- * Lists the entries directly below a prefix in byte order: keys without a further separator, and folders with their
+ * Lists the entries directly below a prefix in byte order: keys without a further slash, and folders with their
  * totals. A page of n items reads at most n + 2 blocks, however many keys are below, because folders are skipped. A key
  * in several namespaces is an item for each, which can make a page longer.
  *
@@ -36,11 +34,7 @@ export async function listIndexedChildren(
 ): Promise<KvChildrenPage> {
   const limit = requireValidPageLimit(query.limit);
   const prefix = toKeyBytes(prefixInput);
-  const separator = Buffer.from(query.separator ?? "/", "utf8");
-  if (separator.length < 1 || separator.length > 16) {
-    throw new ContentsQueryError("separator", "A separator has 1 to 16 bytes.");
-  }
-  const queryKey = `children ${prefix.toString("hex")} ${separator.toString("hex")}`;
+  const queryKey = `children ${prefix.toString("hex")}`;
   const start = await keys.locate(prefix);
   const end = await keys.locate(toPrefixEnd(prefix));
   let at = start;
@@ -56,7 +50,7 @@ export async function listIndexedChildren(
     const key = await keys.peekKey(at);
     if (key === undefined || !hasKeyPrefix(key, prefix))
       throw createDamagedIndexError("its keys are out of order");
-    const { path, isFolder } = toChild(key, prefix, separator);
+    const { path, isFolder } = toChild(key, prefix);
     resume = isFolder ? toPrefixEnd(path) : toKeySuccessor(path);
     const to: KvCursor = await keys.locate(resume);
     if (to.keysBefore <= at.keysBefore) throw createDamagedIndexError("its keys are out of order");
@@ -92,10 +86,10 @@ function toItem(name: string, entry: IndexedKvEntry): KvChild {
   return { name, path: { keyId, text, isUtf8 }, isFolder: false, keys: 1, valueBytes, entry };
 }
 
-/** The folder up to and including the first separator after the prefix, or the whole key if there is none. */
-function toChild(key: Uint8Array, prefix: Uint8Array, separator: Uint8Array) {
+/** The folder up to and including the first slash after the prefix, or the whole key if there is none. */
+function toChild(key: Uint8Array, prefix: Uint8Array) {
   const bytes = Buffer.from(key);
-  const separatorIndex = bytes.indexOf(separator, prefix.length);
-  if (separatorIndex < 0) return { path: bytes, isFolder: false };
-  return { path: bytes.subarray(0, separatorIndex + separator.length), isFolder: true };
+  const slashIndex = bytes.indexOf("/", prefix.length);
+  if (slashIndex < 0) return { path: bytes, isFolder: false };
+  return { path: bytes.subarray(0, slashIndex + 1), isFolder: true };
 }

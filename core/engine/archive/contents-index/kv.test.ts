@@ -171,7 +171,6 @@ describe("an index of keys", () => {
     const after = next ?? "";
     const refused = [
       () => index.kv.listChildren("b/", { limit: 1, after }),
-      () => index.kv.listChildren("a/", { limit: 1, after, separator: "." }),
       () =>
         index.kv.listChildren("a/", {
           limit: 1,

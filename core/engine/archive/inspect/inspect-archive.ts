@@ -1,13 +1,8 @@
 import type { Readable } from "node:stream";
-import type { ArchiveLimits, VerifyReport } from "../contract.ts";
+import type { VerifyReport } from "../contract.ts";
 import { verifySnapshotArchive } from "../verify/verify-archive.ts";
 import type { Inspection } from "./contract.ts";
 import { createInspector, type InspectorOptions } from "./inspector.ts";
-
-type InspectArchiveOptions = InspectorOptions & {
-  readonly limits?: Partial<ArchiveLimits>;
-  readonly signal?: AbortSignal;
-};
 
 /**
  * Verifies an archive and summarizes its contents in the same pass. For a damaged archive, the inspection covers the
@@ -15,9 +10,9 @@ type InspectArchiveOptions = InspectorOptions & {
  */
 export async function inspectArchive(
   source: Readable | AsyncIterable<Uint8Array>,
-  { kvDepth, kvFilter, ...options }: InspectArchiveOptions = {},
+  options: InspectorOptions = {},
 ): Promise<{ report: VerifyReport; inspection: Inspection }> {
-  const inspector = createInspector({ kvDepth, kvFilter });
-  const report = await verifySnapshotArchive(source, { freesOutput: true, ...options, visitor: inspector });
+  const inspector = createInspector(options);
+  const report = await verifySnapshotArchive(source, { freesOutput: true, visitor: inspector });
   return { report, inspection: inspector.result(report) };
 }

@@ -1,5 +1,5 @@
 import type { Readable } from "node:stream";
-import { type ArchiveLimits, defaultArchiveLimits, type VerifyReport } from "../contract.ts";
+import { defaultArchiveLimits, type VerifyReport } from "../contract.ts";
 import { ArchiveFormatError } from "../format-error.ts";
 import { unwrapVisitorError } from "../records/visitor-error.ts";
 import { toFindings } from "../verify/findings.ts";
@@ -14,33 +14,29 @@ export type StateReport = Pick<
   readonly stateSha256: string;
 };
 
-type InspectStateOptions = InspectorOptions & {
-  readonly limits?: Partial<ArchiveLimits>;
-  readonly signal?: AbortSignal;
-};
-
 /**
  * Summarizes a bare state.bin, as raft stores it in a server's data folder, with the meta.json next to it. There is no
- * checksum, so only the length and the records are checked. Rejects if the source fails or `signal` aborts.
+ * checksum, so only the length and the records are checked. Rejects if the source fails.
  *
  * @param metaJson the bytes of meta.json
  */
 export async function inspectState(
   source: Readable | AsyncIterable<Uint8Array>,
   metaJson: Uint8Array,
-  { kvDepth, kvFilter, limits, signal }: InspectStateOptions = {},
+  options: InspectorOptions = {},
 ): Promise<{ report: StateReport; inspection: Inspection }> {
   const faults: ArchiveFormatError[] = [];
-  const allLimits = { ...defaultArchiveLimits, ...limits };
-  const meta = readMeta(metaJson, allLimits.metaBytesMax, faults);
-  const inspector = createInspector({ kvDepth, kvFilter });
+  const meta = readMeta(metaJson, defaultArchiveLimits.metaBytesMax, faults);
+  const inspector = createInspector(options);
   const stateBytes = meta?.sizeBytes ?? Number.POSITIVE_INFINITY;
-  const { sink, progress } = createStateSink(stateBytes, allLimits, { visitor: inspector }, (fault) =>
-    faults.push(fault),
+  const { sink, progress } = createStateSink(
+    stateBytes,
+    defaultArchiveLimits,
+    { visitor: inspector },
+    (fault) => faults.push(fault),
   );
   try {
     for await (const chunk of source) {
-      signal?.throwIfAborted();
       sink.write(chunk);
     }
     sink.end();

@@ -17,8 +17,6 @@ export type ConsulConnection = {
   clientKeyPem: string;
   tlsServerName: string;
   tlsVerify: boolean;
-  /** An address without a scheme is https (CONSUL_HTTP_SSL). */
-  forceTls?: boolean;
   /** If unset, requests go directly to every address. */
   proxies?: Proxies;
 };

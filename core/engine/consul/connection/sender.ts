@@ -31,7 +31,7 @@ export function createSender(getConnection: () => ConsulConnection, targets: Tar
   let connection = getConnection();
   let transport = createTransport(connection, targets);
   const addresses = connection.addresses.map((text) => {
-    const address = parseConsulAddress(text, connection.forceTls ?? false);
+    const address = parseConsulAddress(text);
     assertIpLiteralAllowed(address, targets);
     return address;
   });

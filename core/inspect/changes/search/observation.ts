@@ -52,8 +52,6 @@ export type Observation = Datacenter & {
    */
   base: (OpenSnapshot & SearchableSnapshot & { counts: LastingRecordCounts }) | null;
   baseInventory: DatacenterInventory | null;
-  /** The ID of the snapshot before. */
-  previousId: string | null;
   /** What Snapkeep has done since the snapshot before. */
   restore: OwnRestore | null;
   deleted: OwnDeletions | null;

@@ -114,7 +114,6 @@ export function createObservationReader(deps: ObserverDeps, stopping: AbortSigna
       at,
       base: base && index && { ...base, index, counts: (await usualCounts.readRecordCounts(base.id)) ?? {} },
       baseInventory: index && createSnapshotInventory(index),
-      previousId: last?.id ?? null,
       restore,
       deleted: await addUndoneCreations(dc, deleted, partial),
       partial,

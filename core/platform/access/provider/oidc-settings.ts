@@ -123,6 +123,6 @@ function splitCommaList(text: string | undefined): string[] {
     .filter(Boolean);
 }
 
-function createSettingError(variable: string, problem: string, cause?: unknown): AppError {
-  return new AppError("invalid_input", ensureFullStop(`${variable} ${problem}`), { cause });
+function createSettingError(variable: string, problem: string): AppError {
+  return new AppError("invalid_input", ensureFullStop(`${variable} ${problem}`));
 }
