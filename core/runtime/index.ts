@@ -6,8 +6,7 @@ export {
   restoreFromDestination,
   writeBackup,
 } from "#core/backup/self/index.ts";
-export type { ActiveInstanceStatus, Lease } from "#core/engine/db/index.ts";
-export { readDatabaseUrl } from "#core/engine/db/index.ts";
+export { type ActiveInstanceStatus, type Lease, readDatabaseUrl } from "#core/engine/db/index.ts";
 export { isAnyFolderBlocked } from "#core/engine/storage/index.ts";
 export { renderInactiveMetrics } from "#core/monitoring/metrics/index.ts";
 export { toClientNetwork } from "#core/platform/access/index.ts";

@@ -27,12 +27,11 @@ import { listUnknownFields, refuseUnknownFields } from "#core/kernel/operations/
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { type editDestinationInput, saveDestinationInput } from "./contract.ts";
+import { type editDestinationInput, isDatabaseRecipient, saveDestinationInput } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
 import { applyEncryptionField, createEncryptionError } from "./encryption/choice.ts";
 import type { DestinationKeys } from "./encryption/keys.ts";
 import { type createDestinationRules, parseDestinationRules } from "./expiry/destination-rules.ts";
-import { isDatabaseRecipient } from "./names.ts";
 import { assertNothingLeftBehind, listSnapshotsLeftBehind } from "./ownership/move.ts";
 import { assertNoOverlap } from "./ownership/no-overlap.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";

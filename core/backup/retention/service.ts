@@ -23,6 +23,7 @@ import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import { assertKeepsSomething } from "./assert-rules.ts";
 import {
   type editRetentionInput,
+  graceMs,
   newRulesDefaults,
   type Retention,
   type RetentionList,
@@ -34,7 +35,6 @@ import {
 import { forecastDeletions } from "./forecast.ts";
 import { describeRetentionHolds, type HoldDeps, loadSnapshotHolds, type RetentionHold } from "./holds.ts";
 import { explainWhyKept } from "./keep-reason-text.ts";
-import { graceMs } from "./names.ts";
 import { type KeepReason, planRetention, type RetentionRules } from "./plan.ts";
 import { simulateInThread } from "./simulate-in-thread.ts";
 import { projectClockToNow, withSnapshotClocks } from "./snapshot-clocks.ts";

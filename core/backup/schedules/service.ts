@@ -22,6 +22,7 @@ import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import {
+  badRunStates,
   type editScheduleInput,
   type RecentRuns,
   type runListInput,
@@ -34,7 +35,6 @@ import {
   saveScheduleInput,
   scheduleRun,
 } from "./contract.ts";
-import { badRunStates } from "./names.ts";
 import { computeLongestGapMinutes } from "./rpo.ts";
 import { computeNextStart, computeStaggerMs } from "./slots.ts";
 import type { ScheduleRunRecord, ScheduleStore, SnapshotScheduleRecord } from "./store.ts";

@@ -1,7 +1,6 @@
 import { createHash, hash } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import type { DatabaseImage } from "#core/engine/db/index.ts";
-import { finishRotationAndMatchKeyFile, toKeyFilePath } from "#core/engine/db/index.ts";
+import { type DatabaseImage, finishRotationAndMatchKeyFile, toKeyFilePath } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { addAuditAnchorsToTar } from "./add-anchors.ts";
 import { databaseName, keyFileName } from "./backup-file-names.ts";

@@ -3,8 +3,7 @@ import { backupPrefix, type DeletionService } from "#core/backup/deletion/index.
 import type { createDrivers, createOwnership, DestinationRecord } from "#core/backup/destinations/index.ts";
 import { isDatabaseRecipient } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
-import type { Database } from "#core/engine/db/index.ts";
-import { computeKeyMark } from "#core/engine/db/index.ts";
+import { computeKeyMark, type Database } from "#core/engine/db/index.ts";
 import type { Driver, ListedObject } from "#core/engine/storage/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";

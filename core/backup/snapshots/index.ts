@@ -1,5 +1,4 @@
-export type { ListedArchive, StoredArchive } from "./checking/verify-stored.ts";
-export { verifyStoredArchive } from "./checking/verify-stored.ts";
+export { type ListedArchive, type StoredArchive, verifyStoredArchive } from "./checking/verify-stored.ts";
 export type { CopyReader } from "./downloading/remote-archives.ts";
 export { isFoundCopy, isFoundCopySql, isUploadSql } from "./found-copy.ts";
 export { parseRaftServerIds } from "./history/rows.ts";

@@ -12,10 +12,10 @@ import {
   snapshotRef,
   snapshotStatus,
   snapshotTrends,
+  sourceByCaller,
   takeInput,
   trendsInput,
 } from "./contract.ts";
-import { sourceByCaller } from "./names.ts";
 import type { SnapshotService } from "./service.ts";
 import { loadDatacenterAuditTarget, loadSnapshotAuditTarget } from "./targets.ts";
 import { createTransferOperations } from "./transfer-operations.ts";

@@ -1,10 +1,10 @@
-import type {
-  ContentsIndex,
-  IndexedKvEntry,
-  KvChild,
-  KvChildrenPage,
+import {
+  type ContentsIndex,
+  ContentsQueryError,
+  type IndexedKvEntry,
+  type KvChild,
+  type KvChildrenPage,
 } from "#core/engine/archive/contents-index/index.ts";
-import { ContentsQueryError } from "#core/engine/archive/contents-index/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
 import {
   formatNamespace,

@@ -1,9 +1,11 @@
 import { isCutValue } from "#core/engine/archive/contents-index/index.ts";
-import { formatServicePorts, formatVirtualIp, type RecordKind } from "#core/engine/archive/contract.ts";
 import {
   type DecodedFieldValue,
+  formatServicePorts,
+  formatVirtualIp,
   isRecordFields,
   type RecordFields,
+  type RecordKind,
   toPlainJson,
 } from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";

@@ -1,7 +1,7 @@
-import type { RecordKind } from "#core/engine/archive/contract.ts";
 import {
   createArchiveVerifier,
   type RecordFields,
+  type RecordKind,
   toPlainJson,
   type VerifyReport,
 } from "#core/engine/archive/index.ts";

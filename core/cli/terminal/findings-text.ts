@@ -1,5 +1,8 @@
-import type { ArchiveFinding, ArchiveFindingCode } from "#core/engine/archive/contract.ts";
-import { describeFindingAdvice } from "#core/engine/archive/index.ts";
+import {
+  type ArchiveFinding,
+  type ArchiveFindingCode,
+  describeFindingAdvice,
+} from "#core/engine/archive/index.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "./escape.ts";

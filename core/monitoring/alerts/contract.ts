@@ -4,8 +4,12 @@ import { datacenterInput, idInput, pageInputs } from "#core/kernel/operations/co
 import { datacenterFields, scopeFields } from "#core/kernel/operations/common-outputs.ts";
 import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { folderInput } from "#core/kernel/operations/folder-input.ts";
-import { channelConfig, channelConfigEdit, channelKinds } from "#core/monitoring/channels/contract.ts";
-import { severities } from "#core/monitoring/channels/names.ts";
+import {
+  channelConfig,
+  channelConfigEdit,
+  channelKinds,
+  severities,
+} from "#core/monitoring/channels/contract.ts";
 import { conditionNames } from "./conditions/find-conditions.ts";
 import { silenceOfAlert } from "./silences/silence-contract.ts";
 

@@ -1,6 +1,5 @@
 import type { z } from "zod";
-import type { Tx } from "#core/engine/db/index.ts";
-import { defineOperation } from "#core/engine/db/index.ts";
+import { defineOperation, type Tx } from "#core/engine/db/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { type OperationTarget, requireTicketOwnerId } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";

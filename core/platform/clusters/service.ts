@@ -12,7 +12,14 @@ import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts"
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { createClients } from "./clients.ts";
 import { createConnectionTester } from "./connection-tester.ts";
-import { type ClusterView, clusterInput, type editClusterInput, type newClusterInput } from "./contract.ts";
+import {
+  type ClusterView,
+  clusterInput,
+  type editClusterInput,
+  type newClusterInput,
+  pickClusterSettings,
+  pickMonitoringSettings,
+} from "./contract.ts";
 import { createCredentials } from "./credentials.ts";
 import { createEnvironmentCluster } from "./environment-cluster.ts";
 import {
@@ -21,7 +28,6 @@ import {
   assertSecretsReenteredIfNewAddress,
   assertValidClusterInput,
 } from "./input-checks.ts";
-import { pickClusterSettings, pickMonitoringSettings } from "./names.ts";
 import { keepDistrustedAddresses } from "./servers/distrusted-addresses.ts";
 import { hasServerOfRemovedCluster, type SnapshotServerReader } from "./servers/removed.ts";
 import type { ClusterRow, ClusterStore } from "./store.ts";

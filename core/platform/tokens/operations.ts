@@ -1,6 +1,11 @@
 import { defineOperation } from "#core/engine/db/index.ts";
-import { createdToken, createTokenInput, tokenList, tokenRef } from "./contract.ts";
-import { tokenAuditFields as auditFields } from "./names.ts";
+import {
+  tokenAuditFields as auditFields,
+  createdToken,
+  createTokenInput,
+  tokenList,
+  tokenRef,
+} from "./contract.ts";
 import type { TokenService } from "./service.ts";
 
 export function createTokenOperations(tokens: TokenService) {

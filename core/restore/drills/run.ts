@@ -1,5 +1,4 @@
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { formatSnapshotAuditLabel } from "#core/backup/snapshots/index.ts";
+import { formatSnapshotAuditLabel, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";

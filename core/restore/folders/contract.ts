@@ -1,6 +1,5 @@
 import { z } from "zod";
-import { snapshotSources, snapshotStates } from "#core/backup/snapshots/contract.ts";
-import { noteCharsMax } from "#core/backup/snapshots/names.ts";
+import { noteCharsMax, snapshotSources, snapshotStates } from "#core/backup/snapshots/contract.ts";
 import { ageOrTime } from "#core/inspect/changes/contract.ts";
 import { keyNameSchema, maskedInput } from "#core/inspect/contents/contract.ts";
 import { foldersMax } from "#core/kernel/consul/key-folders.ts";

@@ -13,9 +13,8 @@ import {
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
 import { findApprovalRefusal } from "./approver.ts";
-import { approvalValidMs } from "./contract.ts";
+import { approvalValidMs, type RestoreState } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
-import type { RestoreState } from "./names.ts";
 import type { createRestoreRowWriter, NewRestoreRow, NewRestoreRowDeps } from "./new-row.ts";
 import type { RestoreSecrets } from "./run/deps.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";

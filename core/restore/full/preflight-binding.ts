@@ -12,8 +12,7 @@ import {
   type WithoutSafety,
 } from "./contract.ts";
 import { createMissingAcceptanceError, findStoppingWarnings } from "./preflight/acceptance.ts";
-import type { PreflightCheckResult } from "./preflight/check-result.ts";
-import { parsePreflightChecks, wasAccepted } from "./preflight/check-result.ts";
+import { type PreflightCheckResult, parsePreflightChecks, wasAccepted } from "./preflight/check-result.ts";
 import type { PreflightContext, PreflightTarget } from "./preflight/deps.ts";
 import { parsePreflightImpact } from "./preflight/impact.ts";
 import { findOriginInChecks } from "./preflight/origin-check.ts";

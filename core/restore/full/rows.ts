@@ -18,11 +18,12 @@ import {
   type RestoreSample,
   restoreRow,
   restoreSample,
+  rollbackForMs,
   type SavedAuthMethods,
+  unknownHoldsMs,
   type WithoutSafety,
 } from "./contract.ts";
 import type { CopyRole } from "./copy/role.ts";
-import { rollbackForMs, unknownHoldsMs } from "./names.ts";
 import { buildRestoreNextSteps } from "./next-steps.ts";
 import { otherConsulText } from "./other-consul.ts";
 import { findUnacceptedWarnings, type PreflightCheckResult } from "./preflight/check-result.ts";

@@ -1,5 +1,9 @@
-import type { DecodedFieldValue, RecordFields, RecordKind } from "#core/engine/archive/contract.ts";
-import { isRecordFields } from "#core/engine/archive/index.ts";
+import {
+  type DecodedFieldValue,
+  isRecordFields,
+  type RecordFields,
+  type RecordKind,
+} from "#core/engine/archive/index.ts";
 
 /** The record types that `addRecord` needs. */
 export const archivedKinds = ["node", "service", "session", "acl-policy", "acl-role", "acl-token"] as const;

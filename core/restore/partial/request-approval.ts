@@ -7,12 +7,13 @@ import { type ApprovalService, requestedOperations } from "#core/platform/approv
 import { checkWarningsAccepted } from "./accepted.ts";
 import {
   countWrites,
+  listRevertedFolders,
+  listWhollyRevertedFolders,
   type PartialRestore,
   type PartialRestoreWithApproval,
   type requestInput,
 } from "./contract.ts";
 import { assertPlanNotStarted } from "./guard.ts";
-import { listRevertedFolders, listWhollyRevertedFolders } from "./names.ts";
 import { hasAclSelection } from "./selection/selection.ts";
 
 /** The approver may only see this sentence. */

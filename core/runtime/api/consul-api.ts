@@ -1,5 +1,4 @@
-import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { formatSnapshotAuditLabel } from "#core/backup/snapshots/index.ts";
+import { formatSnapshotAuditLabel, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { readAgentSelf, readDatacenters } from "#core/engine/consul/index.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";

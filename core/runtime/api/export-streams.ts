@@ -8,9 +8,8 @@ import { everywhere } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { formatByteSize, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import { exportInput } from "#core/platform/audit/contract.ts";
+import { exportInput, formatInterruptedDetail } from "#core/platform/audit/contract.ts";
 import { auditExportTypes, formatAuditExportName } from "#core/platform/audit/index.ts";
-import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
 import type { DifferenceService } from "#core/restore/differences/index.ts";
 import {
   assertStillAllowed,

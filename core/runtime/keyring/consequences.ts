@@ -3,8 +3,13 @@ import path from "node:path";
 import { parseDestinationKeys } from "#core/backup/destinations/index.ts";
 import { isDatabaseRecipient, toBackupSettingKey } from "#core/backup/destinations/names.ts";
 import { databaseName } from "#core/backup/self/index.ts";
-import type { Database } from "#core/engine/db/index.ts";
-import { computeKeyMark, listOldKeyFiles, readKeyFileMark, toKeyFilePath } from "#core/engine/db/index.ts";
+import {
+  computeKeyMark,
+  type Database,
+  listOldKeyFiles,
+  readKeyFileMark,
+  toKeyFilePath,
+} from "#core/engine/db/index.ts";
 import {
   formatDestinationLocation,
   hasDestinationSecret,

@@ -7,8 +7,7 @@ import {
 } from "#core/kernel/consul/key-folders.ts";
 import { datacenterInput } from "#core/kernel/operations/common-inputs.ts";
 import { folderInput } from "#core/kernel/operations/folder-input.ts";
-import { channelConfig } from "#core/monitoring/channels/contract.ts";
-import { isHeartbeatKind } from "#core/monitoring/channels/names.ts";
+import { channelConfig, isHeartbeatKind } from "#core/monitoring/channels/contract.ts";
 import { tokenLine, tokenName } from "#core/platform/tokens/contract.ts";
 
 const teamEntry = z.strictObject({

@@ -1,7 +1,6 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { restorableKindLabels } from "#app/_ui/restores/restorable-kinds.ts";
-import type { BadgeSpec } from "#app/_ui/status/states.ts";
-import { type StateName, states } from "#app/_ui/status/states.ts";
+import { type BadgeSpec, type StateName, states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatAndList, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";

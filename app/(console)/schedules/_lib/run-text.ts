@@ -1,8 +1,7 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { DayOutcome, StripCell } from "#app/_ui/status/outcome-strip.tsx";
 import { type BadgeSpec, type StateAndWord, toBadgeSpec } from "#app/_ui/status/states.ts";
-import type { RunMark, Schedule } from "#core/backup/schedules/contract.ts";
-import type { RunState } from "#core/backup/schedules/names.ts";
+import type { RunMark, RunState, Schedule } from "#core/backup/schedules/contract.ts";
 
 const stateNames = {
   running: ["running", "Taking"],

@@ -1,9 +1,8 @@
 import { isSameScope } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
-import type { AssessedCoverage, CopyCoverage } from "../contract.ts";
+import type { AssessedCoverage, CopyCoverage, CoverageState, SharedLoss } from "../contract.ts";
 import type { Drivers } from "../drivers.ts";
-import type { CoverageState, SharedLoss } from "../names.ts";
 import type {
   CoverageDatacenterRow,
   CoverageGap,

@@ -1,9 +1,8 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { DriverConfig } from "#core/engine/storage/contract.ts";
+import type { DestinationKind, DriverConfig } from "#core/engine/storage/contract.ts";
 import { resolveRealFolder } from "#core/engine/storage/index.ts";
-import type { DestinationKind } from "#core/engine/storage/names.ts";
 import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import type { SharedLoss } from "../names.ts";
 

@@ -5,8 +5,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { createIntegrityChecks } from "../checking/integrity.ts";
 import { type MountCheck, missingStoreText } from "../checking/mount-check.ts";
 import type { ListedArchive, StoredArchive } from "../checking/verify-stored.ts";
-import { isArchiveMissing, statesWithArchive } from "../contract.ts";
-import { isRemoteOnly } from "../names.ts";
+import { isArchiveMissing, isRemoteOnly, statesWithArchive } from "../contract.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 
 /** Opens stored archives, or says why one can't be opened. */

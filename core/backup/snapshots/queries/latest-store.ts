@@ -1,9 +1,8 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
-import type { SnapshotRow } from "../contract.ts";
+import type { SnapshotRow, SnapshotSource, SnapshotState } from "../contract.ts";
 import { isFoundCopySql } from "../found-copy.ts";
-import type { SnapshotSource, SnapshotState } from "../names.ts";
 import { toLoadProblem } from "../storing/load-problem.ts";
 import { buildIsUnloadableSql, buildNotReplacedByRestoreSql } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";

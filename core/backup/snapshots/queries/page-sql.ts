@@ -3,13 +3,14 @@ import type { SqlDialect } from "#core/engine/db/index.ts";
 import { findDownloadName } from "#core/kernel/text/download-name.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import {
+  lossCheckLabel,
+  lossCheckName,
   type Measure,
   missingArchiveCode,
   type SnapshotSort,
   type snapshotListInput,
   statesWithArchive,
 } from "../contract.ts";
-import { lossCheckLabel, lossCheckName } from "../names.ts";
 import type { HistoryCursor, HistoryPosition } from "./page-cursor.ts";
 
 /** A piece of SQL with its values. */

@@ -1,5 +1,4 @@
-import { statesWithArchive } from "../contract.ts";
-import { afterRestoreName } from "../names.ts";
+import { afterRestoreName, statesWithArchive } from "../contract.ts";
 
 /** Snapshots that have an archive, on this host or as a copy. */
 export const withArchiveFilter = { state: { in: [...statesWithArchive] } };

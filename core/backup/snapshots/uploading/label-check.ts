@@ -1,5 +1,4 @@
-import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
-import { extractServers } from "#core/kernel/consul/consul-servers.ts";
+import { extractServers, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { parseStoredSnapshotMeta } from "../history/rows.ts";

@@ -1,6 +1,5 @@
 import { hashBytes } from "#core/engine/archive/changes/index.ts";
-import type { EarlierSnapshot } from "../contract.ts";
-import type { LossKind } from "../names.ts";
+import type { EarlierSnapshot, LossKind } from "../contract.ts";
 import type { DatacenterInventory } from "./inventory.ts";
 import { type MissingRecordSet, selectShownRecords } from "./missing.ts";
 

@@ -6,11 +6,10 @@ import {
   type NameSet,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import type { PathChange } from "../contract.ts";
+import type { LossKind, PathChange } from "../contract.ts";
 import type { StoredLoss } from "../losses/loss.ts";
 import { isKindInLostCounts, toLostFolders } from "../losses/lost-counts.ts";
 import { type MissingRecordSet, noKeys, type Shortfall } from "../losses/missing.ts";
-import type { LossKind } from "../names.ts";
 import { createLostKeyCollector, toRawKeyName } from "../rule/keys.ts";
 import { type AbsentRecord, type FindLostAcl, findAbsentRecords } from "./absent-records.ts";
 import type { Observation } from "./observation.ts";

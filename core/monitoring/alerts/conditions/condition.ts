@@ -1,6 +1,5 @@
-import type { Destination } from "#core/backup/destinations/contract.ts";
+import type { DatabaseUse, Destination } from "#core/backup/destinations/contract.ts";
 import type { createListingTimes, DestinationRecord } from "#core/backup/destinations/index.ts";
-import type { DatabaseUse } from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { GrowthDetector, LossService } from "#core/inspect/changes/index.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";

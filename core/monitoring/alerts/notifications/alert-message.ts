@@ -4,8 +4,7 @@ import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { buildManualTopicHref } from "#core/kernel/text/manual-links.ts";
 import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import { alertAction } from "../contract.ts";
-import { findCommonScope, formatLabelledTitle } from "../names.ts";
+import { alertAction, findCommonScope, formatLabelledTitle } from "../contract.ts";
 import type { AlertRecord } from "../store.ts";
 
 export const storedAlertAction = defineStoredJson("the action of an alert", alertAction);

@@ -1,7 +1,6 @@
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Loss } from "#core/inspect/changes/contract.ts";
-import type { CurrentLosses } from "#core/inspect/changes/index.ts";
-import { lossNewsMs } from "#core/inspect/changes/index.ts";
+import { type CurrentLosses, lossNewsMs } from "#core/inspect/changes/index.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { Safeguard } from "#core/monitoring/protection/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";

@@ -1,6 +1,5 @@
 import { z } from "zod";
-import type { OperationRunContext } from "#core/engine/db/index.ts";
-import { defineOperation } from "#core/engine/db/index.ts";
+import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operations/operation.ts";
 import {

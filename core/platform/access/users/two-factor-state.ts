@@ -1,6 +1,5 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import type { SignInPolicy } from "../contract.ts";
-import type { TwoFactorState } from "../names.ts";
+import type { SignInPolicy, TwoFactorState } from "../contract.ts";
 import { needsTwoFactor } from "../policy/policy.ts";
 import { type AccessStore, type UserRow, userKeys } from "../store.ts";
 import { isLocalUser } from "./administrators.ts";

@@ -1,7 +1,11 @@
 import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import type { DecodedFieldValue, RecordFields, RecordKind } from "#core/engine/archive/contract.ts";
-import { isRecordFields } from "#core/engine/archive/index.ts";
+import {
+  type DecodedFieldValue,
+  isRecordFields,
+  type RecordFields,
+  type RecordKind,
+} from "#core/engine/archive/index.ts";
 import { type ConsulVersion, isOlder } from "#core/kernel/consul/consul-version.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 

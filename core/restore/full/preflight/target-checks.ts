@@ -7,8 +7,13 @@ import {
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { formatCount, formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
-import { type DatacenterHealth, findRestoreObstacle } from "#core/platform/clusters/contract.ts";
-import { describeLeader, hasOnlyTwoVoters, twoVotersText } from "#core/platform/clusters/names.ts";
+import {
+  type DatacenterHealth,
+  describeLeader,
+  findRestoreObstacle,
+  hasOnlyTwoVoters,
+  twoVotersText,
+} from "#core/platform/clusters/contract.ts";
 import {
   createPassedCheck,
   createPreflightBlocker,

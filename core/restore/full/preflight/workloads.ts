@@ -1,8 +1,7 @@
 import { z } from "zod";
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
-import type { RecordFields } from "#core/engine/archive/contract.ts";
 import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
-import { isRecordFields } from "#core/engine/archive/index.ts";
+import { isRecordFields, type RecordFields } from "#core/engine/archive/index.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { isTokenExpired, toTextOrEmpty } from "./snapshot-facts.ts";
 

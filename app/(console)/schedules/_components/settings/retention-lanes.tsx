@@ -1,5 +1,4 @@
-import type { RetentionPreview } from "#core/backup/retention/contract.ts";
-import type { RuleName } from "#core/backup/retention/names.ts";
+import type { RetentionPreview, RuleName } from "#core/backup/retention/contract.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
 import css from "./retention.module.css";
 
