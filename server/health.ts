@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 
-export type HealthSource = {
+type HealthSource = {
   version: string;
   /** Each check returns its problems as sentences. */
   readiness: { alive(): Promise<string[]>; ready(): Promise<string[]>; serving(): Promise<string[]> };

@@ -6,7 +6,7 @@ import type { RequestContext } from "#core/kernel/operations/operation.ts";
 import { forwardedHeader, type InstanceSigner, readForwardedAddress } from "./forwarded.ts";
 
 /** Headers with which the server passes data to Next. Values from clients are replaced. */
-export const requestIdHeader = "x-request-id";
+const requestIdHeader = "x-request-id";
 export const clientAddressHeader = "x-snapkeep-address";
 
 /** The first place where Next looks for the requested host. */

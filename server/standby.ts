@@ -46,7 +46,7 @@ function sendWaitingPage(res: ServerResponse, reason: string): void {
   res.end(`Snapkeep is unavailable.\n\n${reason}\n\nThis page reloads automatically.\n`);
 }
 
-export type StandbyOptions = ProxySettings & {
+type StandbyOptions = ProxySettings & {
   /** Null until the first instance has created the key. */
   signature: () => InstanceSigner | null;
   log: Logger;

@@ -7,7 +7,7 @@ import { listen } from "./listen.ts";
 import { createStandby, type Standby } from "./standby.ts";
 import { acceptTunnels } from "./tunnel.ts";
 
-export type StartedStandby = {
+type StartedStandby = {
   server: Server;
   /** Resolves when this instance is active. */
   lease: Promise<Lease>;

@@ -7,8 +7,8 @@ const alphabet = "0123456789abcdefghjkmnpqrstvwxyz";
 const idLength = 12;
 
 export type SnapshotId = string & { readonly __brand: "SnapshotId" };
-export type ClusterId = string & { readonly __brand: "ClusterId" };
-export type RestoreId = string & { readonly __brand: "RestoreId" };
+type ClusterId = string & { readonly __brand: "ClusterId" };
+type RestoreId = string & { readonly __brand: "RestoreId" };
 export type RequestId = string & { readonly __brand: "RequestId" };
 
 function createRandomId(prefix: string): string {

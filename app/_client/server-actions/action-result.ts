@@ -7,7 +7,7 @@ import { handleUpgradeAndRethrow } from "./upgrade.ts";
 export type ActionResult<T> = { ok: true; data: T } | { ok: false; error: PublicError };
 
 /** The data of an action, or its failure as the ApiError that useMutation and <ErrorPanel> understand. */
-export function unwrapActionResult<T>(result: ActionResult<T>): T {
+function unwrapActionResult<T>(result: ActionResult<T>): T {
   if (result.ok) return result.data;
   throw new ApiError(result.error);
 }

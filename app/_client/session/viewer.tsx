@@ -5,7 +5,7 @@ import type { Scope } from "#core/kernel/operations/scope.ts";
 import type { AccessDecision, Viewer } from "#core/platform/access/contract.ts";
 
 /** A permission of the viewer: where it applies (null: everywhere), and the reason for other scopes. */
-export type PermissionCoverage = { reach: readonly Scope[] | null; reason: string };
+type PermissionCoverage = { reach: readonly Scope[] | null; reason: string };
 export type CoverageByPermission = Partial<Record<Permission, PermissionCoverage>>;
 
 type Value = { viewer: Viewer; rights: CoverageByPermission };

@@ -4,7 +4,7 @@ import { Panel } from "../layout/panel.tsx";
 import css from "./answer-panel.module.css";
 import { Glyph } from "./glyph.tsx";
 
-export type AnswerTone = "good" | "warn" | "bad" | "idle";
+type AnswerTone = "good" | "warn" | "bad" | "idle";
 const icons: Record<AnswerTone, Icon> = {
   good: IconCircleCheck,
   warn: IconAlertTriangle,

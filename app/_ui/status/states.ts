@@ -23,7 +23,7 @@ import { isArchiveMissing } from "#core/backup/snapshots/names.ts";
 
 /** Colour means state. `run` is work in progress. */
 export type UiTone = "good" | "warn" | "late" | "bad" | "idle" | "run";
-export type StateSpec = { word: string; icon: Icon; tone: UiTone };
+type StateSpec = { word: string; icon: Icon; tone: UiTone };
 
 /**
  * Text, icon and color of every state. All SnapshotState, RestoreState and AuditOutcome values are keys, so a row's

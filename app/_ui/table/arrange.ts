@@ -1,7 +1,7 @@
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { getColumnId, type TableColumn, type TableSortDirection } from "./column.ts";
 
-export type Sort<Row> = { column: TableColumn<Row>; direction: TableSortDirection };
+type Sort<Row> = { column: TableColumn<Row>; direction: TableSortDirection };
 
 /** Reads `name` or `-name`. An address can name a column that doesn't exist or doesn't sort. */
 export function parseSortParam<Row>(

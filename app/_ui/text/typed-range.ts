@@ -3,7 +3,7 @@ import { isDayStart, type TimeRange } from "./time-range.ts";
 import type { Times } from "./times.ts";
 import { parseTypedTime } from "./typed-time.ts";
 
-export type RangeTexts = { from: string; to: string };
+type RangeTexts = { from: string; to: string };
 
 /** The texts that `parseTypedRange` reads as this range. */
 export function toRangeTexts(range: TimeRange | null, times: Times): RangeTexts {

@@ -4,7 +4,7 @@ import { findStartOfLocalDay, toUtcMoments } from "#core/kernel/time/time-zone.t
 import { normalizeForSearch } from "../table/arrange.ts";
 import { shortWeekdayNames, type Times } from "./times.ts";
 
-export type TypedTime =
+type TypedTime =
   | { kind: "day"; atMs: number; endMs: number }
   /** `againMs`: when the clocks show it for the second time, in the night when they go back. */
   | { kind: "time"; atMs: number; againMs: number | null }

@@ -13,7 +13,7 @@ export type TextDiffLine = {
   showsSpaces?: boolean;
 };
 export type TextDiffHunk = { lines: readonly TextDiffLine[] };
-export type SplitRow = { before: TextDiffLine | null; after: TextDiffLine | null };
+type SplitRow = { before: TextDiffLine | null; after: TextDiffLine | null };
 
 /** The rows for two columns, with removed lines beside the added ones that follow them. */
 export function toSideBySideRows(lines: readonly TextDiffLine[]): SplitRow[] {

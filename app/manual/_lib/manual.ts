@@ -4,7 +4,7 @@ import manualFiles from "./files.json" with { type: "json" };
 import { type Rendered, renderManualMarkdown, toManualHref } from "./render.ts";
 import { type Section, splitIntoSections } from "./sections.ts";
 
-export type PageName = { href: string; title: string };
+type PageName = { href: string; title: string };
 export type Chapter = { title: string; pages: PageName[] };
 
 /** The table of contents. Tests check that it has every page of docs/, and that the README has the same one. */

@@ -86,7 +86,7 @@ export const chooseDatabaseInput = destinationRef.extend({
   getsDatabase: z.boolean(),
 });
 
-export const destinationView = z.object({
+const destinationView = z.object({
   id: z.string(),
   name: z.string(),
   kind: z.enum(destinationKinds),
@@ -211,7 +211,7 @@ export const destinationList = z.object({
 export type DestinationList = z.infer<typeof destinationList>;
 
 /** What would be left after the loss of this host. */
-export const copyCoverage = z.object({
+const copyCoverage = z.object({
   destinations: z.array(
     z.object({
       id: z.string(),
@@ -261,7 +261,7 @@ export const copyCoverage = z.object({
 export type CopyCoverage = z.infer<typeof copyCoverage>;
 
 /** Whether everything could be restored after the loss of this host. */
-export const hostLossAnswer = z.object({
+const hostLossAnswer = z.object({
   tone: z.enum(["good", "warn", "idle"]),
   title: z.string(),
   detail: z.string(),

@@ -8,7 +8,7 @@ export const badCopyStates = ["damaged", "gone", "unreadable"] as const;
 export const listedCopyStates = ["waiting", "copying", "good", ...badCopyStates] as const;
 export type ListedCopyState = (typeof listedCopyStates)[number];
 /** `expired`: deleted by Snapkeep, or about to be. Pages and the API never list such a copy. */
-export const copyStates = [...listedCopyStates, "expired"] as const;
+const copyStates = [...listedCopyStates, "expired"] as const;
 export type CopyState = (typeof copyStates)[number];
 
 /**

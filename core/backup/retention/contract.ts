@@ -149,7 +149,7 @@ export type WhyKept = z.infer<typeof whyKept>;
 
 export const outlookInput = z.object({ limit: z.coerce.number().int().min(1).max(200).default(50) });
 /** The snapshots that stay because Snapkeep's database may be outdated. */
-export const oldDatabaseView = z.object({ text: z.string(), since: z.string(), snapshots: z.number() });
+const oldDatabaseView = z.object({ text: z.string(), since: z.string(), snapshots: z.number() });
 export type OldDatabaseView = z.infer<typeof oldDatabaseView>;
 
 /** What retention keeps, and what it will delete next if all scheduled snapshots succeed. */

@@ -3,8 +3,8 @@ import { sourceKeptMs } from "./names.ts";
 import { planRetention, type RetentionCandidate, type RetentionRules } from "./plan.ts";
 
 /** When a snapshot loses its last reason to stay, in ms since 1970. */
-export type PredictedDeletion = { id: string; at: number };
-export type DeletionForecast = { ids: readonly string[]; first: readonly PredictedDeletion[] };
+type PredictedDeletion = { id: string; at: number };
+type DeletionForecast = { ids: readonly string[]; first: readonly PredictedDeletion[] };
 
 type ClockedCandidate = RetentionCandidate & { nowByItsClock: number };
 type ForecastOptions = {

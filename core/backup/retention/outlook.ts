@@ -11,7 +11,7 @@ import type { RetentionDatacenter, RetentionService } from "./service.ts";
 
 const horizonMs = 24 * 3_600_000;
 
-export type OutlookDeps = HoldDeps & {
+type OutlookDeps = HoldDeps & {
   retention: Pick<RetentionService, "computeGracePeriodEnd" | "prepareCandidateLoader" | "listDatacenters">;
   snapshots: Pick<SnapshotService, "sumKeptByDatacenter" | "findLatestAttempts">;
   /** When the snapshots of each datacenter will be taken automatically, up to a time. */

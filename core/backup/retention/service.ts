@@ -40,7 +40,7 @@ import { simulateInThread } from "./simulate-in-thread.ts";
 import { projectClockToNow, withSnapshotClocks } from "./snapshot-clocks.ts";
 import type { RetentionRecord, RetentionRunRecord, RetentionStore } from "./store.ts";
 
-export type RetentionServiceDeps = HoldDeps & {
+type RetentionServiceDeps = HoldDeps & {
   store: RetentionStore;
   clusters: ClusterService;
   snapshots: Pick<SnapshotService, "get" | "listKeptSnapshots" | "listDatacenters" | "findLatestAttempt">;
@@ -308,7 +308,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   };
 }
 
-export const sumKeptBytes = (rows: readonly KeptSnapshot[]): number => sumField(rows, "archiveBytes");
+const sumKeptBytes = (rows: readonly KeptSnapshot[]): number => sumField(rows, "archiveBytes");
 
 /** The other holds usually end within minutes. */
 const isLastingHold = (hold: RetentionHold): boolean => hold !== "copy" && hold !== "failure";

@@ -21,7 +21,7 @@ const deletionsPerBatch = 50;
 const failuresMax = 5;
 const runsKeptMs = 400 * 24 * 3_600_000;
 
-export type SweepDeps = HoldDeps & {
+type SweepDeps = HoldDeps & {
   store: RetentionStore;
   retention: Pick<RetentionService, "computeGracePeriodEnd" | "loadKeepReasons" | "listDatacenters">;
   snapshots: Pick<

@@ -25,7 +25,7 @@ const jumpMs = 5_000;
 /** Results are kept for reports about a year. */
 const runsKeptMs = 400 * 24 * 3_600_000;
 
-export type ScheduleClockDeps = Omit<ScheduleRunDeps, "stopping"> & {
+type ScheduleClockDeps = Omit<ScheduleRunDeps, "stopping"> & {
   store: ScheduleStore;
   schedules: Pick<ScheduleService, "listDatacenters">;
   /** Datacenters with a running restore, by `toScopeKey`. A snapshot would contain a mixture of two states. */

@@ -74,7 +74,7 @@ export const schedule = saveScheduleInput.extend({
 export type Schedule = z.infer<typeof schedule>;
 
 /** A known datacenter, with its schedule. */
-export const scheduledDatacenter = z.object({
+const scheduledDatacenter = z.object({
   ...datacenterFields,
   /** null: no automatic snapshots. */
   scheduleId: z.string().nullable(),

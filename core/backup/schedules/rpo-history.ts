@@ -6,7 +6,7 @@ const settingKey = "schedules.objectiveHistory";
 const rpoRecord = z.object({ sinceMs: z.number(), minutes: z.number() });
 export type RpoRecord = z.infer<typeof rpoRecord>;
 /** By `toScopeKey`, in the order of writing. Removed datacenters stay, because reports still cover them. */
-export type RpoHistory = Readonly<Record<string, readonly RpoRecord[]>>;
+type RpoHistory = Readonly<Record<string, readonly RpoRecord[]>>;
 export const storedRpoHistory = defineStoredJson(
   "the history of RPOs",
   z.record(z.string(), z.array(rpoRecord)),

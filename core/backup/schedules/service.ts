@@ -39,7 +39,7 @@ import { computeLongestGapMinutes } from "./rpo.ts";
 import { computeNextStart, computeStaggerMs } from "./slots.ts";
 import type { ScheduleRunRecord, ScheduleStore, SnapshotScheduleRecord } from "./store.ts";
 
-export type ScheduleServiceDeps = {
+type ScheduleServiceDeps = {
   store: ScheduleStore;
   clusters: ClusterService;
   health: Pick<HealthMonitor, "listDatacenterNames">;

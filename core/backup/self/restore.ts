@@ -15,7 +15,7 @@ import type { ReplacedFiles } from "./move-aside.ts";
 import { databaseRestoredKey, serializeRestoredNote } from "./restore-note.ts";
 import { readTarEntries } from "./tar-entries.ts";
 
-export type RestoreReport = {
+type RestoreReport = {
   dataFolder: string;
   archives: number;
   hasKey: boolean;

@@ -33,7 +33,7 @@ export type BackupOptions = {
   withArchives: boolean;
   onBytes: (bytes: number) => void;
 };
-export type BackupReport = {
+type BackupReport = {
   /** Differs from the requested name if archives are missing and that file exists: it may have their last copies. */
   file: string;
   bytes: number;

@@ -34,7 +34,7 @@ import type { LabelCheckDeps } from "./uploading/label-check.ts";
 /** A missing copy fails sooner. A large one goes on loading, and its download joins it. */
 const copyFailureWaitMs = 5_000;
 
-export type SnapshotServiceDeps = {
+type SnapshotServiceDeps = {
   db: Database;
   archives: ArchiveStore;
   deletion: Pick<DeletionService, "removeLocalArchive" | "removeSnapshot" | "removeUnlistedArchive">;

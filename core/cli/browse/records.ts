@@ -19,7 +19,7 @@ import { createTable } from "../terminal/table.ts";
 import { type ShownRecord, toColumnHeadings, toRecordCells } from "./record-columns.ts";
 import { createVirtualIpResolver } from "./virtual-ips.ts";
 
-export type RecordListOptions = {
+type RecordListOptions = {
   readonly kind: RecordKind;
   readonly reveal: boolean;
   readonly format: "pretty" | "json";

@@ -14,7 +14,7 @@ import { createIndexing } from "#core/engine/archive/thread/index.ts";
 import type { ArchiveFile } from "../sources/archive-file.ts";
 import { runFingerprintKey } from "./fingerprinter.ts";
 
-export type OpenedIndex =
+type OpenedIndex =
   | ({ readonly index: ContentsIndex; readonly report: null } & AsyncDisposable)
   /** The archive is invalid, so its contents can't be read. */
   | ({ readonly index: null; readonly report: VerifyReport } & AsyncDisposable);

@@ -37,7 +37,7 @@ function formatFieldLine({ path, before, after }: ArchiveFieldDifference, { chan
 }
 
 /** `Service.Port`, `Policies[0].ID` */
-export function formatDiffFieldPath(path: ArchiveFieldDifference["path"]): string {
+function formatDiffFieldPath(path: ArchiveFieldDifference["path"]): string {
   return escapeForTerminal(
     path.map((name) => (typeof name === "number" ? `[${name}]` : `.${name}`)).join(""),
   ).slice(1);

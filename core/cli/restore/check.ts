@@ -20,7 +20,7 @@ import { fetchSnapshotToFile } from "./fetch-snapshot.ts";
 import { openFileStream, withScratchFile } from "./scratch-file.ts";
 import type { RestoreTarget } from "./target.ts";
 
-export type CheckOptions = Omit<
+type CheckOptions = Omit<
   RestoreVerificationInput,
   "fresh" | "readPrimary" | "sent" | "before" | "settleMs" | "inProcess"
 > & {

@@ -27,7 +27,7 @@ import type { NodesResult } from "./nodes.ts";
 import type { RestoreWarning } from "./warnings.ts";
 
 /** The outcome of a restore. `restored` requires a matching comparison with a new snapshot. */
-export type RestoreEnd = RestoreProof["end"] | "not_sent" | "refused";
+type RestoreEnd = RestoreProof["end"] | "not_sent" | "refused";
 
 /** The result of `snapkeep restore`, also its JSON. */
 export type RestoreCommandResult = {

@@ -3,7 +3,7 @@ import type { Output } from "./output.ts";
 /** Above this limit, unverified output is printed, so that memory stays constant. */
 const bufferedCharsMax = 32 * 1024 * 1024;
 
-export type BufferedOutput = {
+type BufferedOutput = {
   readonly write: (text: string) => Promise<void> | undefined;
   /** Drops the buffered output. Returns false if a part was already printed and must be declared invalid. */
   readonly drop: () => boolean;

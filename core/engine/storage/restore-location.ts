@@ -4,7 +4,7 @@ import { toFolderPrefix } from "./driver-address.ts";
 import type { DriverConfig } from "./driver-config.ts";
 import { formatS3ServiceHost, resolveBucketAddress } from "./s3/address.ts";
 
-export type RestoreLocation = {
+type RestoreLocation = {
   /** As `snapkeep backup --restore` accepts it. */
   address: string;
   /** The host, if the address doesn't tell it. */

@@ -9,7 +9,7 @@ import type { ChangeStore } from "./store.ts";
 
 export type GrowthDetector = ReturnType<typeof createGrowthDetector>;
 /** The record type that takes the most space. `folder`: the deepest one with most of the keys' bytes. */
-export type LargestRecordType = {
+type LargestRecordType = {
   kind: RecordKind;
   count: number;
   percent: number;

@@ -49,7 +49,7 @@ export function createChangeService(deps: IndexAccess & { clock: Clock }) {
 }
 
 /** null unless the request is for the first page of one datacenter that the caller can see. */
-export function findDatacenterOnFirstPage(
+function findDatacenterOnFirstPage(
   { clusterId, datacenter, cursor }: z.output<typeof changesInput>,
   reach: Reach,
 ): Datacenter | null {

@@ -38,7 +38,7 @@ const emptySummary: ChangeSummary = {
   groups: [],
 };
 
-export type SummariesDeps = {
+type SummariesDeps = {
   db: Database;
   store: ChangeStore;
   contents: Pick<ContentsService, "openForSinglePass">;

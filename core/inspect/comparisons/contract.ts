@@ -21,7 +21,7 @@ export * from "./names.ts";
 const snapshotId = z.string().min(1).max(60);
 const idInput = { id: z.string().min(1).max(60) };
 
-export const comparisonSideInput = z.union([
+const comparisonSideInput = z.union([
   z.object({ snapshotId }),
   /** The current state of the cluster: a temporary snapshot is taken for this comparison. */
   z.object({ clusterId: z.string().min(1).max(60), datacenter: z.string().min(1).max(200) }),
@@ -32,7 +32,7 @@ export const startComparisonInput = z.object({ a: comparisonSideInput, b: compar
 export type StartComparisonInput = z.input<typeof startComparisonInput>;
 export const comparisonRef = z.object(idInput);
 
-export const comparisonSide = z.object({
+const comparisonSide = z.object({
   /** Null for the live cluster. */
   snapshotId: z.string().nullable(),
   ...scopeFields,
@@ -58,7 +58,7 @@ const counts = {
   /** … and those that belong to the primary datacenter, which sends them again. Only known if a side is live. */
   replicated: z.number(),
 };
-export const kindDifference = z.object({ kind: z.enum(recordKinds), typeName: z.string(), ...counts });
+const kindDifference = z.object({ kind: z.enum(recordKinds), typeName: z.string(), ...counts });
 export type KindDifference = z.infer<typeof kindDifference>;
 
 export const comparison = z.object({

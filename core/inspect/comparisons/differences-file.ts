@@ -9,14 +9,14 @@ const scannedLinesMax = 50_000;
 /** On each side of a key, this is about 400 lines. */
 const neighborBytes = 128 * 1024;
 
-export type DifferenceQuery = {
+type DifferenceQuery = {
   readonly kind: RecordKind;
   readonly matches: (line: DifferenceLine) => boolean;
   readonly limit: number;
   /** The start position in bytes within the section. Initially 0. */
   readonly from: number;
 };
-export type PositionedDifferenceLine = { readonly line: DifferenceLine; readonly at: number };
+type PositionedDifferenceLine = { readonly line: DifferenceLine; readonly at: number };
 export type DifferencePage = {
   readonly found: readonly PositionedDifferenceLine[];
   /** The start of the next page, or null at the end. */

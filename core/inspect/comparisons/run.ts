@@ -12,7 +12,7 @@ import {
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 
-export type ComparisonRunOptions = {
+type ComparisonRunOptions = {
   readonly id: string;
   readonly sides: readonly [StoredArchive, StoredArchive];
   /** The primary datacenter of a live side. */
@@ -22,7 +22,7 @@ export type ComparisonRunOptions = {
   readonly signal: AbortSignal;
   readonly onBytes?: (bytes: number) => void;
 };
-export type ComparisonRunResult = {
+type ComparisonRunResult = {
   readonly summary: CompareSummary;
   readonly sections: readonly DifferenceSection[];
 };

@@ -21,7 +21,7 @@ import { runComparison } from "./run.ts";
 import { buildPendingLiveSide, loadSnapshotSide } from "./sides.ts";
 import { createValueComparer, type RecordQuery } from "./values.ts";
 
-export type ComparisonDeps = ComparisonJobDeps & {
+type ComparisonDeps = ComparisonJobDeps & {
   db: Database;
   audit: AuditService;
   contents: ContentsService;

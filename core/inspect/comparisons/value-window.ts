@@ -12,7 +12,7 @@ const readAheadBytesMax = 32 * 1024 * 1024;
 const sides = ["before", "after"] as const;
 
 /** A key in both archives, without redaction. null: that archive doesn't have it. */
-export type KeyRecordPair = Record<(typeof sides)[number], KvRecord | null>;
+type KeyRecordPair = Record<(typeof sides)[number], KvRecord | null>;
 export type ValueWindow = ReturnType<typeof createValueWindow>;
 
 /**

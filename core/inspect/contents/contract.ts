@@ -53,7 +53,7 @@ export const keyEntry = keyNameSchema.extend({
 });
 export type KeyEntry = z.infer<typeof keyEntry>;
 
-export const keyChild = z.object({
+const keyChild = z.object({
   /** The text after the prefix, for a folder with its "/". Empty for the key that equals the prefix. */
   name: z.string(),
   path: keyNameSchema,
@@ -174,14 +174,14 @@ export const recordsInput = z.object({
 export type RecordsInput = z.input<typeof recordsInput>;
 
 /** A redacted secret: its length, and a fingerprint that is the same for equal secrets. */
-export const redactedValueView = z.object({
+const redactedValueView = z.object({
   redacted: z.literal(true),
   bytes: z.number(),
   fingerprint: z.string(),
 });
 export type RedactedValueView = z.infer<typeof redactedValueView>;
 
-export const recordRow = z.object({
+const recordRow = z.object({
   kind: z.enum(recordKinds),
   identity: z.string(),
   typeName: z.string(),

@@ -2,7 +2,7 @@ import { type RaftServerIds, type RaftServers, toServerIds } from "#core/kernel/
 import { type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Origin, SnapshotOriginSource } from "./contract.ts";
 
-export type SnapshotTraces = {
+type SnapshotTraces = {
   /** Where Snapkeep took the snapshot, or where a user has said that a file is from. */
   label: SnapshotOriginSource;
   /** What the archive says about itself. null: Snapkeep took the snapshot. */

@@ -94,7 +94,7 @@ const tlsCode =
   /^(?:ERR_TLS|ERR_SSL|ERR_OSSL|CERT_|DEPTH_ZERO_SELF_SIGNED_CERT|SELF_SIGNED_CERT|UNABLE_TO_|HOSTNAME_MISMATCH|EPROTO|INVALID_CA|INVALID_PURPOSE)/;
 
 export type TlsProblem = (typeof causes)[number]["problem"] | "other_name" | "other";
-export type TlsDiagnosis = {
+type TlsDiagnosis = {
   problem: TlsProblem;
   /** A clause without a full stop: "the server's certificate has expired". */
   what: string;

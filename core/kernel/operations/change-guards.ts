@@ -1,7 +1,7 @@
 import { createConflictError } from "../errors.ts";
 
 /** Returns the reason why an object can't be changed or removed now, or null. */
-export type ChangeGuard = (id: string) => Promise<string | null>;
+type ChangeGuard = (id: string) => Promise<string | null>;
 
 /** Lets upper layers block a change in a lower layer, without a dependency on them. */
 export function createChangeGuards() {

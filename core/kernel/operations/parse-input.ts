@@ -53,7 +53,7 @@ function describeIssue(issue: Issue): string {
 }
 
 /** @param words a schema's own sentence, or the rest of one in lower case. */
-export type InputFault = { path: string[]; words: string };
+type InputFault = { path: string[]; words: string };
 
 /** Parses input of users, and describes its first fault in Snapkeep's words. */
 export function tryParseInput<Schema extends z.ZodType>(

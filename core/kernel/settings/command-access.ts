@@ -8,7 +8,7 @@ const commandAccess = z.object({ address: z.string(), token: z.string() });
 /**
  * How commands on this host reach the running server. The token is valid until that process ends, so a file that is left after a crash grants no access.
  */
-export type CommandAccess = z.infer<typeof commandAccess>;
+type CommandAccess = z.infer<typeof commandAccess>;
 
 const resolveAccessFile = (dataFolder: string): string => path.resolve(dataFolder, "command-access.json");
 

@@ -6,7 +6,7 @@ const verbForms = {
   delete: { running: "deleting", done: "deleted" },
   "roll back": { running: "rolling back", done: "rolled back" },
 } as const;
-export type RestoreVerb = keyof typeof verbForms;
+type RestoreVerb = keyof typeof verbForms;
 
 /** Only the verb, as it follows "and": `delete`, `deleting`, `deleted`. */
 export const formatBareVerb = (verb: RestoreVerb, tense: Tense): string =>

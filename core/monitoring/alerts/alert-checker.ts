@@ -33,7 +33,7 @@ const pausePerCheckDuration = 10;
 const failure = "alerts could not be checked";
 const keptMs = 400 * 24 * 3_600_000;
 
-export type WatchDeps = {
+type WatchDeps = {
   store: AlertStore;
   deliveries: {
     queueMessage: (...args: Parameters<DeliveryQueue["queueMessage"]>) => Promise<unknown>;

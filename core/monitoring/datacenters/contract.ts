@@ -15,7 +15,7 @@ export * from "./status-contract.ts";
 export * from "./timeline-contract.ts";
 export * from "./week-contract.ts";
 
-export const datacenterStatusRow = z.object({
+const datacenterStatusRow = z.object({
   ...datacenterFields,
   verdict: datacenterStatusView,
   facts: z.array(safeguard),
@@ -26,7 +26,7 @@ export const datacenterStatusRow = z.object({
 export type DatacenterStatusRow = z.infer<typeof datacenterStatusRow>;
 
 /** A server of a datacenter without a leader. */
-export const serverState = serverAnswer.extend({
+const serverState = serverAnswer.extend({
   /** Its node name, otherwise its address. */
   name: z.string(),
   /** `unknown`: Snapkeep has no response from it, and gossip doesn't call it failed. */
@@ -34,7 +34,7 @@ export const serverState = serverAnswer.extend({
 });
 export type ServerState = z.infer<typeof serverState>;
 
-export const outageStep = z.object({
+const outageStep = z.object({
   name: z.enum(["stale", "start", "wait", "peers", "new_servers", "copy", "certificate"]),
   title: z.string(),
   text: z.string(),
@@ -45,7 +45,7 @@ export const outageStep = z.object({
 export type OutageStep = z.infer<typeof outageStep>;
 
 /** The first row of the timeline. */
-export const timelineLiveState = z.object({
+const timelineLiveState = z.object({
   tone: z.enum(statusTones),
   /** "Nothing missing", "30 keys are missing", "Not checked", "1 of 3 servers is responding". */
   title: z.string(),

@@ -20,7 +20,7 @@ export type DatacenterMetrics = {
   verdict: string;
 };
 
-export type SnapkeepMetrics = {
+type SnapkeepMetrics = {
   version: string;
   commit: string | null;
   jobs: Record<string, number>;
@@ -43,7 +43,7 @@ export type SnapkeepMetrics = {
 type MetricField = Exclude<keyof DatacenterMetrics, "cluster" | "datacenter" | "verdict">;
 
 /** Metrics per datacenter. Never rename them: alert rules and dashboards use the names. */
-export const datacenterMetrics: Record<string, { help: string; field: MetricField }> = {
+const datacenterMetrics: Record<string, { help: string; field: MetricField }> = {
   snapkeep_snapshot_last_success_timestamp_seconds: {
     help: "Time of the latest good snapshot",
     field: "lastSuccess",

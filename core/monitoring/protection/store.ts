@@ -18,7 +18,7 @@ const marksKey = "gaps-not-needed";
 const marks = z.record(z.string(), z.partialRecord(z.enum(safeguardNames), notNeededMark));
 const storedMarks = defineStoredJson("the protections that are marked as not needed", marks);
 /** The safeguards that are marked as not needed, by cluster ID. */
-export type NotNeededMarks = z.infer<typeof marks>;
+type NotNeededMarks = z.infer<typeof marks>;
 
 export type LatestRun = { state: RunState; dueAt: Date };
 export type ProtectionStore = ReturnType<typeof createProtectionStore>;

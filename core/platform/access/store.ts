@@ -7,7 +7,7 @@ import {
 } from "#core/engine/db/index.ts";
 import { sortByName } from "#core/kernel/text/compare-names.ts";
 
-export type NewTicket = {
+type NewTicket = {
   id: string;
   kind: ColumnTypes["Ticket"]["kind"];
   objectId: string;
@@ -16,7 +16,7 @@ export type NewTicket = {
   correlationId: string;
   expiresAt: Date;
 };
-export type NewPasskey = {
+type NewPasskey = {
   id: string;
   name: string;
   publicKey: string;

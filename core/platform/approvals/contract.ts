@@ -40,7 +40,7 @@ export const shownChange = z.object({
 });
 export type ShownChange = z.infer<typeof shownChange>;
 
-export const waitingApproval = z.object({
+const waitingApproval = z.object({
   id: z.string(),
   clusterId: z.string(),
   clusterName: z.string(),

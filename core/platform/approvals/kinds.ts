@@ -5,7 +5,7 @@ import type { ApprovalRecord, RequestEnd, WaitingRequest } from "./store.ts";
 /** `change`: of settings, or another action that only has its input, such as a silence. */
 export type RequestKindName = "change" | "plan" | "restore";
 
-export type RequestKind = {
+type RequestKind = {
   /** Whether the operations of `/approvals` list and decide it. A full restore has its own. */
   isListed: boolean;
   /** Whether its basis is a plan, which has a page and only one request. The request stays listed after the plan's expiry. */

@@ -76,7 +76,7 @@ const mentions = z.object({
 });
 export type Mentions = z.infer<typeof mentions>;
 /** The two users behind an approved action. `requestedBy` is "unknown" if the request's entry is archived. */
-export const auditApproval = z.object({ requestedBy: z.string(), approvedBy: z.string() });
+const auditApproval = z.object({ requestedBy: z.string(), approvedBy: z.string() });
 export type AuditApproval = z.infer<typeof auditApproval>;
 /** An entry in words. They are neither stored nor hashed, and can differ between versions. */
 const sentenceFields = {
@@ -130,7 +130,7 @@ export const auditListInput = auditFilter.extend({
 export type AuditListInput = z.input<typeof auditListInput>;
 
 /** In a list, the first entry of an action refers to the last, so that one line can show both. */
-export const auditRow = auditEntry.extend({
+const auditRow = auditEntry.extend({
   ...sentenceFields,
   cluster,
   /** The entry with the outcome of this action; null if there is none yet, and for all other entries. */
@@ -187,7 +187,7 @@ export const auditFacets = z.object({
 });
 export type AuditFacets = z.infer<typeof auditFacets>;
 
-export const brokenEntry = z.object({
+const brokenEntry = z.object({
   /** The first changed entry. */
   entry: z.number(),
   kind: z.enum(chainBreaks),
@@ -232,7 +232,7 @@ export const lastChainReport = z.object({
 export type LastChainReport = z.infer<typeof lastChainReport>;
 
 export const activityInput = z.object({ id: idInput });
-export const activityEvent = auditEntry
+const activityEvent = auditEntry
   .pick({
     entry: true,
     at: true,

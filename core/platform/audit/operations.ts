@@ -31,9 +31,9 @@ import type { SentenceEntry } from "./sentences/target-text.ts";
 import type { AuditService } from "./service.ts";
 
 /** The data in the ticket of an export. */
-export type AuditExportContext = z.output<typeof exportInput>;
+type AuditExportContext = z.output<typeof exportInput>;
 
-export type AuditOperationDeps = {
+type AuditOperationDeps = {
   audit: AuditService;
   /** The snapshot as a target, with its datacenters. Throws `not_found`. */
   loadSnapshotTarget: (snapshotId: string) => Promise<OperationTarget>;

@@ -8,7 +8,7 @@ import { clusterDefaults, healthStates, restoreApprovals, watchedFoldersMax } fr
 export * from "./names.ts";
 
 /** All formats of CONSUL_HTTP_ADDR: host:port, http://, https://, with a gateway's path, or unix:///path. */
-export const consulAddressSchema = z
+const consulAddressSchema = z
   .string()
   .overwrite(tidyAddress)
   .min(1, "Enter an address, e.g. https://consul.example.com:8501")
@@ -139,7 +139,7 @@ export const clusterView = z.object({
 export type ClusterView = z.infer<typeof clusterView>;
 
 /** A line of a connection test: pass, warning or block, as in the preflight. */
-export const connectionCheck = z.object({
+const connectionCheck = z.object({
   name: z.enum(["reached", "leader", "servers", "datacenters", "token", "clock", "known", "address"]),
   result: z.enum(["pass", "warning", "block"]),
   title: z.string(),
@@ -160,7 +160,7 @@ export const testConnectionInput = clusterInput.extend({ id: z.string().max(200)
 export type TestConnectionInput = z.input<typeof testConnectionInput>;
 
 /** A large loss that no user has marked as intended. */
-export const largeLossFacts = z.object({
+const largeLossFacts = z.object({
   id: z.string(),
   /** "1,204 of 1,204 keys": never their names. */
   lost: z.string(),
@@ -260,7 +260,7 @@ export const agentPaths = [
 ] as const;
 export type AgentPath = (typeof agentPaths)[number];
 /** Others, such as `wan` and `peer`, would leave the datacenter. */
-export const agentParameters = [
+const agentParameters = [
   "stale",
   "consistent",
   "leader",

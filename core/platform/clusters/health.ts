@@ -19,7 +19,7 @@ const firstResponseMs = 1_500;
 
 export type HealthMonitor = ReturnType<typeof createHealthMonitor>;
 
-export type HealthDeps = HealthRoundDeps & {
+type HealthDeps = HealthRoundDeps & {
   /** The datacenters with a large loss. */
   listLargeLosses: () => Promise<readonly (Datacenter & { removal: LargeLossFacts })[]>;
   /** Adds the RPOs that follow from the schedules of these datacenters. */

@@ -3,7 +3,7 @@ const waitsMs = [250, 1_000, 5_000, 15_000, 60_000];
 /** When Snapkeep stops, it only retries briefly, because a full disk may have space again. */
 const triesWhileStopping = 2;
 
-export type RetryUntilDoneOptions = {
+type RetryUntilDoneOptions = {
   /**
    * Aborted when Snapkeep stops. The job's own signal doesn't fit, because the end of a cancelled job must be written,
    * too.

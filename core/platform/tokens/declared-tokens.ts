@@ -10,7 +10,7 @@ import { parseTokenGrants } from "./service.ts";
 import { type TokenRow, type TokenStore, toReplacedHash } from "./store.ts";
 
 /** A token whose secret Snapkeep has never seen. */
-export type DeclaredToken = Pick<TokenRow, "name" | "hash" | "expiresAt"> & { grants: readonly Grant[] };
+type DeclaredToken = Pick<TokenRow, "name" | "hash" | "expiresAt"> & { grants: readonly Grant[] };
 export type DeclaredTokens = ReturnType<typeof createDeclaredTokens>;
 
 const isSameToken = (row: TokenRow, { name, hash, expiresAt, grants }: DeclaredToken): boolean =>

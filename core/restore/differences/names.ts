@@ -1,7 +1,7 @@
 // What the page and the server both have to know about a list of differences, without zod: the browser imports it.
 
 /** The first and the last ID of each run of consecutive items. */
-export type ItemRanges = readonly (readonly [number, number])[];
+type ItemRanges = readonly (readonly [number, number])[];
 
 export function* listItemIds(ranges: ItemRanges): Generator<number> {
   for (const [first, last] of ranges) for (let id = first; id <= last; id += 1) yield id;

@@ -32,7 +32,7 @@ export type DrillDeps = {
 };
 
 export type DrillJobProgress = { phase: DrillPhase };
-export type DrillJob = RunningJob<DrillJobProgress>;
+type DrillJob = RunningJob<DrillJobProgress>;
 
 /**
  * The outcome of a drill. `isProof` is false if it says nothing about the snapshot, because Snapkeep or its host

@@ -12,7 +12,7 @@ import type { DrillScheduleRecord, DrillStore } from "./store.ts";
 /** Scheduled times are at least a minute apart, so this is often enough. */
 const everyMsDefault = 20_000;
 
-export type DrillScheduleDeps = {
+type DrillScheduleDeps = {
   store: DrillStore;
   drills: DrillService;
   snapshots: SnapshotService;

@@ -232,7 +232,7 @@ export type RestoreRow = z.infer<typeof restoreRow>;
 export const restorePage = z.object({ rows: z.array(restoreRow), nextCursor: z.string().nullable() });
 export type RestorePage = z.infer<typeof restorePage>;
 
-export const restoreStepView = z.object({
+const restoreStepView = z.object({
   step: z.enum(restoreSteps),
   state: z.enum(["running", "done", "failed", "skipped"]),
   /** "Safety snapshot taken". */
@@ -260,7 +260,7 @@ export const restoreSample = z.object({
 export type RestoreSample = z.infer<typeof restoreSample>;
 
 /** What the datacenter had right before a restore, and has lost by it. The catalog and sessions aren't counted. */
-export const removedRecords = z.object({
+const removedRecords = z.object({
   count: z.number(),
   /** How many other records got an earlier value. */
   reverted: z.number(),

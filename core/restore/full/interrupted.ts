@@ -8,7 +8,7 @@ import { buildUnsentRestoreEnd, markInterrupted, snapkeepStopped } from "./run/i
 import type { RestoreRecord, RestoreStore } from "./store.ts";
 import { createRestoreSubject } from "./system-subject.ts";
 
-export type InterruptedDeps = {
+type InterruptedDeps = {
   store: RestoreStore;
   clock: Clock;
   checks: RemovableStore;

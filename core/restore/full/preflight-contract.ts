@@ -33,7 +33,7 @@ export const preflightCheckView = z.object({
 export type PreflightCheckView = z.infer<typeof preflightCheckView>;
 
 const counts = { comesBack: z.number(), reverts: z.number(), disappears: z.number() };
-export const impactKey = z.object({
+const impactKey = z.object({
   /** The key's text; not UTF-8 shows as replacement characters. */
   label: z.string(),
   /** For GET /comparisons/{id}/value. The preflights of earlier versions don't have it. */

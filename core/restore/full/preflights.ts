@@ -35,7 +35,7 @@ import { buildPreflightEnd } from "./preflight-end.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
 import { createRestoreSubject } from "./system-subject.ts";
 
-export type PreflightsDeps = {
+type PreflightsDeps = {
   db: Database;
   store: RestoreStore;
   checks: ReturnType<typeof createPreflightChecks>;

@@ -8,7 +8,7 @@ import type { RestoreRecord } from "./store.ts";
 
 type Deps = Pick<RestoreRunDeps, "snapshots" | "contents" | "clusters" | "clock">;
 
-export type RevokedTokenQuestion = Pick<RestoreRecord, "clusterId" | "datacenter"> & {
+type RevokedTokenQuestion = Pick<RestoreRecord, "clusterId" | "datacenter"> & {
   /** The snapshot that is restored. */
   snapshotId: string | null;
   /** A rollback is meant to bring back the tokens that this restore has removed. */

@@ -89,7 +89,7 @@ export type RollbackLimits = SinceThen & {
   approvedUntilMs: number | null;
 };
 
-export type RestoreDetailParts = RowParts &
+type RestoreDetailParts = RowParts &
   RollbackLimits & {
     steps: readonly RestoreEventRecord[];
     log: { lines: readonly RestoreEventRecord[]; total: number };
@@ -179,7 +179,7 @@ function countLeaderChanges(samples: readonly RestoreSample[]): number {
 }
 
 /** From the first check without a leader to the next one with a leader. */
-export function findLeaderOutages(samples: readonly RestoreSample[]): RestoreDetail["outages"] {
+function findLeaderOutages(samples: readonly RestoreSample[]): RestoreDetail["outages"] {
   const outages: RestoreDetail["outages"] = [];
   for (const { at, problem } of samples) {
     const last = outages.at(-1);
@@ -246,7 +246,7 @@ export function isComparedEachMinute(row: RestoreRecord, sinceThen: SinceThen): 
 }
 
 /** Measured from the first byte, so that a later comparison doesn't make a restore look recent. */
-export function computeMsSinceSent({ firstByteSentAt }: RestoreRecord, nowMs: number): number {
+function computeMsSinceSent({ firstByteSentAt }: RestoreRecord, nowMs: number): number {
   return firstByteSentAt === null ? 0 : Math.abs(nowMs - firstByteSentAt.getTime());
 }
 

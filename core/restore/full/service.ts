@@ -43,7 +43,7 @@ import type { RestoreRunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
 import { checkMaySkipSafety } from "./without-safety.ts";
 
-export type RestoreServiceDeps = Omit<RestoreRunDeps, "saveAuthMethods" | "repairs"> &
+type RestoreServiceDeps = Omit<RestoreRunDeps, "saveAuthMethods" | "repairs"> &
   Pick<NewRestoreRowDeps, "runner" | "countWritingPartialRestores"> & {
     box: SecretBox;
     approvals: ApprovalService;

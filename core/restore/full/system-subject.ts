@@ -21,7 +21,7 @@ export function createRestoreSubject(
   return createSystemSubject({ target: toRestoreAuditTarget(row), reason, correlationId, ...systemAction });
 }
 
-export function toRestoreAuditTarget({ id, clusterId, clusterName, datacenter, snapshotId }: SubjectRow) {
+function toRestoreAuditTarget({ id, clusterId, clusterName, datacenter, snapshotId }: SubjectRow) {
   const label = `${datacenter} in ${clusterName} from ${snapshotId}`;
   return { id, label, scopes: [{ clusterId, datacenter }], snapshotId };
 }

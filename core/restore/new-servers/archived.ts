@@ -8,7 +8,7 @@ import {
 /** The record types that `addRecord` needs. */
 export const archivedKinds = ["node", "service", "session", "acl-policy", "acl-role", "acl-token"] as const;
 
-export type ArchivedNode = {
+type ArchivedNode = {
   name: string;
   id: string;
   address: string;

@@ -5,7 +5,7 @@ import { oldIdsText } from "./names.ts";
 import type { ReplacedNode } from "./replaced.ts";
 
 /** A title without a full stop, and whole sentences about it. */
-export type NewServersWarning = { title: string; detail: string };
+type NewServersWarning = { title: string; detail: string };
 
 export function createReplacedNodesWarning(replaced: readonly ReplacedNode[]): NewServersWarning | null {
   if (replaced.length === 0) return null;

@@ -45,7 +45,7 @@ import type { PartialRestoreRecord } from "./store.ts";
 import { listUndos } from "./undos.ts";
 import { createPlanValues } from "./values/service.ts";
 
-export type PartialRestoreServiceDeps = PartialRestoreJobDeps & {
+type PartialRestoreServiceDeps = PartialRestoreJobDeps & {
   approvals: Pick<ApprovalService, "addKind">;
   box: SecretBox;
   runner: string;

@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import type { TempConsulPorts } from "./ports.ts";
 
-export type ConfigInput = {
+type ConfigInput = {
   readonly version: string;
   readonly datacenter: string;
   readonly folder: string;

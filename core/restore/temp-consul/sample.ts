@@ -18,7 +18,7 @@ const transactionSchema = z.object({
 });
 
 /** How many keys could be read back, and how many of them have the archive's bytes and flags. */
-export type SampleRead = { readonly read: number; readonly equal: number };
+type SampleRead = { readonly read: number; readonly equal: number };
 
 /**
  * Reads keys back like any client. Consul 2.0 and later refuses some key names that its store contains, so no client

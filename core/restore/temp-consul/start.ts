@@ -13,7 +13,7 @@ import { killConsulsAndRemoveFolder, startTempConsulProcess, type TempConsulProc
 const startAttempts = 5;
 const pollMs = 50;
 
-export type TempConsulStartOptions = {
+type TempConsulStartOptions = {
   readonly binary: ConsulBinary;
   /** `startTempConsul` creates it, and `consul.remove` removes it. */
   readonly folder: string;

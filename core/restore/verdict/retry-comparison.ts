@@ -17,7 +17,7 @@ export type FailedRestoreComparison = {
   isMissingOnNewLeader?: boolean;
 };
 
-export type RetryLimits = {
+type RetryLimits = {
   nowMs: () => number;
   untilMs: number;
   /** Right after a restore, ACLs may not be loaded yet. A token that is denied for longer will stay denied. */

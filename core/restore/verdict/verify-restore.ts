@@ -54,7 +54,7 @@ export type RestoreVerificationInput = RestoreComparisonSides & {
   inProcess?: boolean;
 };
 
-export type RestoreVerificationDeps = {
+type RestoreVerificationDeps = {
   clock: Clock;
   signal: AbortSignal;
   printStep: (text: string) => Promise<void>;

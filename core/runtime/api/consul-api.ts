@@ -19,7 +19,7 @@ import type { TokenService } from "#core/platform/tokens/index.ts";
 import type { ExecuteByName } from "../operations.ts";
 
 /** The values in the address of a request; null: not given. */
-export type RequestedDatacenterNames = { cluster: string | null; datacenter: string | null };
+type RequestedDatacenterNames = { cluster: string | null; datacenter: string | null };
 type AgentRequest = Pick<AgentQuestion, "path" | "query">;
 
 /** The functions that `server/` needs to respond to clients of Consul's own API. */

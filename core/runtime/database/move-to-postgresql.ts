@@ -21,7 +21,7 @@ import { createPlatformServices } from "../services/platform.ts";
 import { getPostgresqlMigrationsFolder, resolveSqlitePath } from "./open-server-database.ts";
 import { createPostgresqlSource, markPostgresqlUsed } from "./postgresql-marks.ts";
 
-export type DatabaseMoveResult = {
+type DatabaseMoveResult = {
   counts: Record<string, number>;
   /** The SQLite file, which isn't changed. */
   file: string;

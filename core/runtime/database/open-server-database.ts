@@ -29,7 +29,7 @@ type Options = {
   lease: Lease | null;
 };
 
-export type ServerDatabase = {
+type ServerDatabase = {
   db: Database;
   /** For backups of the database. null for PostgreSQL, which has its own. */
   images: DatabaseImages | null;

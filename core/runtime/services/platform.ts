@@ -30,7 +30,7 @@ import {
 } from "../keyring/keyring.ts";
 import { createAuditReceivers } from "./audit-receivers.ts";
 
-export type PlatformServicesDeps = {
+type PlatformServicesDeps = {
   env: Env;
   db: Database;
   box: Keyring;

@@ -23,7 +23,7 @@ import { type JsonFile, readJsonSettingsFile } from "./read-json.ts";
 import type { DeclaredSettings } from "./read-settings-file.ts";
 
 /** The result for one key of the file. No key is ignored silently. */
-export type AgentLine = {
+type AgentLine = {
   key: string;
   verdict: "taken over" | "not needed" | "not supported" | "unknown";
   text: string;

@@ -1,6 +1,6 @@
 import type { JsonFile } from "./read-json.ts";
 
-export type SettingsFileEntry = { name: string } | { cluster: string; datacenter: string | null };
+type SettingsFileEntry = { name: string } | { cluster: string; datacenter: string | null };
 
 /** The name or scope that an entry configures. Of two entries of a kind with the same one, the last counts. */
 export function getSettingsEntryName(entry: SettingsFileEntry): string {

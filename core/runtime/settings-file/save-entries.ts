@@ -9,7 +9,7 @@ import type { ExecuteSetting } from "./saved-items.ts";
 
 type Deps = { execute: ExecuteSetting; clusters: Pick<ClusterService, "findIdByNameOrId"> };
 /** `edit` null: the entry is unchanged. */
-export type EntryEdit = MatchedEntry & { edit: FieldValues | null };
+type EntryEdit = MatchedEntry & { edit: FieldValues | null };
 
 const saveOperations = {
   clusters: "clusters.update",

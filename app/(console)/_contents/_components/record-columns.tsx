@@ -16,7 +16,7 @@ import {
 } from "./field-values.ts";
 import type { TableKind } from "./kinds.ts";
 
-export type RecordColumn = {
+type RecordColumn = {
   head: string;
   cell: (fields: BrowsedRecordFields, row: RecordRow) => ReactNode;
   num?: boolean;

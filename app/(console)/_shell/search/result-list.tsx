@@ -47,7 +47,7 @@ const docsSearchQuery = (q: string) => ({
   staleTime: Number.POSITIVE_INFINITY,
 });
 
-export const toOptionId = (list: string, at: number): string => `${list}-${at}`;
+const toOptionId = (list: string, at: number): string => `${list}-${at}`;
 
 const scrollIntoList = (option: HTMLElement | null): void => option?.scrollIntoView({ block: "nearest" });
 

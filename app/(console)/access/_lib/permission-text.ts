@@ -1,7 +1,7 @@
 import type { Permission } from "#core/kernel/operations/permission.ts";
 
-export type PermissionDescription = { permission: Permission; does: string; note?: string };
-export type PermissionGroup = { title: string; permissions: readonly PermissionDescription[] };
+type PermissionDescription = { permission: Permission; does: string; note?: string };
+type PermissionGroup = { title: string; permissions: readonly PermissionDescription[] };
 
 /** A description of each permission. Because of the type, a permission without one doesn't compile. */
 const words: Record<Permission, { group: string; does: string; note?: string }> = {

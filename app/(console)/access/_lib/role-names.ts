@@ -15,4 +15,4 @@ export const roleNames = Object.keys(roleTexts) as readonly Role[];
 
 /** Where a user can assign each role. null: everywhere; an empty list: nowhere. */
 export type GrantableScopesByRole = Record<Role, readonly GrantableScope[] | null>;
-export type GrantableScope = { clusterId: string | null; datacenter: string | null };
+type GrantableScope = { clusterId: string | null; datacenter: string | null };

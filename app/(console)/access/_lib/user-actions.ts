@@ -12,7 +12,7 @@ export type UserAction =
   | "enable"
   | "remove";
 
-export type UserActionTexts = {
+type UserActionTexts = {
   title: string;
   /** What the user loses, and then what stays. */
   lines: readonly string[];

@@ -7,7 +7,7 @@ import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import css from "./reference.module.css";
 
 /** A server-rendered endpoint with the text for its search. */
-export type SearchableEndpoint = { id: string; words: string; node: ReactNode };
+type SearchableEndpoint = { id: string; words: string; node: ReactNode };
 type Props = { sections: readonly { tag: string; endpoints: readonly SearchableEndpoint[] }[] };
 
 /** Each typed word must occur in an endpoint's method, path, summary or permission. */

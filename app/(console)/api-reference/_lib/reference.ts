@@ -24,7 +24,7 @@ export type EndpointView = {
   answer: ApiBodyContent & { status: string; words: string };
   curl: string;
 };
-export type ApiReferenceSection = { tag: string; endpoints: EndpointView[] };
+type ApiReferenceSection = { tag: string; endpoints: EndpointView[] };
 
 const methods = ["get", "head", "post", "put", "delete"] as const;
 

@@ -14,7 +14,7 @@ import {
 import { timeStepMs } from "../_lib/time-range.ts";
 
 /** A page of the list, identified by its cursor. The newest one has none. */
-export type PageCursor = string | null;
+type PageCursor = string | null;
 
 const typingPauseMs = 250;
 

@@ -3,7 +3,7 @@ import type { TextDiffHunk, TextDiffLine } from "#app/_ui/values/text-diff-rows.
 import { type FieldLine, toFieldLines } from "./change-lines.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
-export type ChangeDiff = {
+type ChangeDiff = {
   hunks: readonly TextDiffHunk[];
   /** The number of added, removed or changed fields. */
   changed: number;

@@ -1,7 +1,7 @@
 import type { Times } from "#app/_ui/text/times.ts";
 import type { AuditRow } from "#core/platform/audit/contract.ts";
 
-export type AuditDay = { day: string; rows: AuditRow[] };
+type AuditDay = { day: string; rows: AuditRow[] };
 
 /** Groups rows by day and keeps their order. */
 export function groupAuditRowsByDay(rows: readonly AuditRow[], times: Times): AuditDay[] {

@@ -42,7 +42,7 @@ export type AuditFilters = {
   snapshot: string | null;
   correlation: string | null;
 };
-export type AuditUrlState = AuditFilters & {
+type AuditUrlState = AuditFilters & {
   cursor: string | null;
   entry: number | null;
 };

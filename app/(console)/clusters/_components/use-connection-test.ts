@@ -4,7 +4,7 @@ import { useAction } from "#app/_client/server-actions/use-action.ts";
 import type { ConnectionReport, TestConnectionInput } from "#core/platform/clusters/contract.ts";
 import { testConnection } from "../actions.ts";
 
-export type ConnectionTesting = {
+type ConnectionTesting = {
   report: ConnectionReport | undefined;
   /** The tested settings, to compare with the current form. */
   testedKey: string | undefined;

@@ -17,7 +17,7 @@ export type PlanFacts = {
   /** null: the RPO follows the schedule. */
   objectiveMinutes: number | null;
 };
-export type PlanOffer = { state: "preselected" | "optional" | "unavailable"; text: string };
+type PlanOffer = { state: "preselected" | "optional" | "unavailable"; text: string };
 
 /** The number that a user or the settings file has chosen. null: the plan lets the RPO follow the schedule. */
 export function findChosenRpoMinutes(

@@ -1,6 +1,6 @@
 import { quoteForShell } from "#core/kernel/text/format-text.ts";
 
-export type TakeCommandInput = {
+type TakeCommandInput = {
   /** A value for CONSUL_HTTP_ADDR: host:port, http://, https:// or unix:///path. */
   address: string | null;
   datacenter: string;

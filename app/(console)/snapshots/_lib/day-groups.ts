@@ -1,7 +1,7 @@
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
-export type DayGroup = {
+type DayGroup = {
   /** The day in the page's zone, `2026-07-23`. */
   day: string;
   rows: SnapshotRow[];

@@ -39,7 +39,7 @@ export type HistoryFilters = {
   chart: Measure | null;
 };
 
-export const historyRowsPerPage = 50;
+const historyRowsPerPage = 50;
 
 /** Only filters that are set, because the API reads any text, even `pinned=false`, as true. */
 export function toSnapshotListInput(filters: HistoryFilters, nowMs: number): SnapshotListInput {

@@ -1,5 +1,5 @@
 /** Progress of an upload. */
-export type FileUploadProgress = { sentBytes: number; totalBytes: number; bytesPerSecond: number | null };
+type FileUploadProgress = { sentBytes: number; totalBytes: number; bytesPerSecond: number | null };
 
 export type FileUploadResult =
   | { kind: "stored"; id: string; isNew: boolean }

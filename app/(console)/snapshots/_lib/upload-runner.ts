@@ -15,7 +15,7 @@ import {
 } from "./upload-store.ts";
 
 /** The datacenter that the user has chosen, if any, and a note for all files. */
-export type UploadFacts = { clusterId: string | null; datacenter: string | null; note: string };
+type UploadFacts = { clusterId: string | null; datacenter: string | null; note: string };
 
 let running = false;
 const aborts = new Map<string, AbortController>();

@@ -1,6 +1,6 @@
 import { createStore } from "#app/_client/store.ts";
 
-export type UploadPhase =
+type UploadPhase =
   "chosen" | "queued" | "asking" | "sending" | "checking" | "stored" | "refused" | "cancelled";
 
 export type UploadItem = {
@@ -18,7 +18,7 @@ export type UploadItem = {
   isNew: boolean;
 };
 
-export type UploadState = { opened: boolean; items: readonly UploadItem[] };
+type UploadState = { opened: boolean; items: readonly UploadItem[] };
 
 /* The state is outside React, so that uploads continue when the page changes. Reloading the tab cancels them, so the
    browser asks the user first. */

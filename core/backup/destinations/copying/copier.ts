@@ -29,7 +29,7 @@ import { createCopyWriter } from "./write-copy.ts";
 const checkEveryMs = 15_000;
 const repairJobKey = "repair";
 
-export type CopierDeps = ListingDeps &
+type CopierDeps = ListingDeps &
   SharedHoldDeps & {
     store: CopyStore;
     drivers: Pick<Drivers, "isEncrypted" | "usesRuleBasedLocks" | "open">;

@@ -23,7 +23,7 @@ const retryDelaysMs = [1, 5, 15, 60, 360, 720].map((minutes) => minutes * minute
 /** After this many failures, a file that is there but can't be read is recorded as unreadable. */
 const failedReadsMax = 3;
 
-export type CopyWriterDeps = {
+type CopyWriterDeps = {
   store: CopyStore;
   drivers: Pick<Drivers, "isEncrypted">;
   ownership: Pick<DestinationOwnership, "refreshHoldReason">;

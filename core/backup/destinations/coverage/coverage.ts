@@ -30,10 +30,7 @@ const toIso = (stored: StoredTime | null): string | null =>
   stored === null ? null : new Date(stored).toISOString();
 
 /** Compares a datacenter's copies in a destination with its snapshots. @param gapCounts null: none is missing. */
-export function computeCoverageState(
-  latestAt: StoredTime | null,
-  gapCounts: CoverageGapRow | null,
-): CoverageState {
+function computeCoverageState(latestAt: StoredTime | null, gapCounts: CoverageGapRow | null): CoverageState {
   if (gapCounts === null) return latestAt === null ? "none" : "good";
   if (Number(gapCounts.bad ?? 0) === 0 && Number(gapCounts.tried ?? 0) === 0) return "copying";
   if (latestAt !== null) return "late";

@@ -22,7 +22,7 @@ const retryMs = 3_600_000;
 const deletionsPerBatch = 50;
 const failuresMax = 5;
 
-export type CopyRetentionDeps = SharedHoldDeps & {
+type CopyRetentionDeps = SharedHoldDeps & {
   store: CopyStore;
   locks: Locks;
   drivers: Pick<Drivers, "isEncrypted">;

@@ -12,10 +12,10 @@ export type CoverageDatacenterRow = Scope & {
   onlyHere: bigint;
   latestAt: StoredTime | null;
 };
-export type LatestCopyRow = Scope & { destinationId: string; latestAt: StoredTime };
+type LatestCopyRow = Scope & { destinationId: string; latestAt: StoredTime };
 export type CoverageGap = Scope & { destinationId: string; latestAt: StoredTime | null };
 export type CoverageGapRow = { position: bigint; behind: bigint; bad: bigint | null; tried: bigint | null };
-export type CopyProblemRow = Scope & {
+type CopyProblemRow = Scope & {
   destinationId: string;
   clusterName: string;
   state: Extract<CopyState, "waiting" | "damaged" | "gone" | "unreadable">;

@@ -32,7 +32,7 @@ const freshMs = 7 * 24 * 3_600_000;
 /** How many sizes are checked in parallel at the start. */
 const sizesAtOnce = 64;
 
-export type IntegrityDeps = {
+type IntegrityDeps = {
   store: SnapshotStore;
   archives: ArchiveStore;
   /** Without the archives that only exist as copies. */

@@ -14,7 +14,7 @@ export type CopyReader = (
   put: (source: Readable, from: string) => Promise<void>,
 ) => Promise<void>;
 
-export type CopyDownloadProgress = { from: string; bytesDone: number; bytes: number };
+type CopyDownloadProgress = { from: string; bytesDone: number; bytes: number };
 
 /**
  * Handles archives that only exist as copies. Their size and contents are known here. Opening one waits for its

@@ -14,7 +14,7 @@ import { toSnapshotAuditTarget } from "../targets.ts";
 import { toLoadProblemColumn } from "./load-problem.ts";
 import type { SnapshotOutcomes } from "./outcomes.ts";
 
-export type CleanupReport = {
+type CleanupReport = {
   kept: number;
   failed: number;
   removed: number;

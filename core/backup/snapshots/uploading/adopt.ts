@@ -22,7 +22,7 @@ export type AdoptedSnapshot = Pick<
 >;
 
 /** An archive of another program or installation in a destination. */
-export type ForeignArchive = {
+type ForeignArchive = {
   source: AsyncIterable<Buffer>;
   /** Its file name, and the name of the destination. */
   name: string;
@@ -40,7 +40,7 @@ export type ForeignArchive = {
   saveLocation: (snapshot: AdoptedSnapshot, tx: Tx) => Promise<unknown>;
 };
 
-export type Adoption =
+type Adoption =
   | { kind: "new" | "known"; snapshot: AdoptedSnapshot }
   /** It isn't a complete snapshot. */
   | { kind: "bad"; text: string };

@@ -8,7 +8,7 @@ import { type RecordVersion, readIndexRecords, toRecordVersion } from "./records
 
 /** A snapshot's contents, and the raft index in its meta.json. */
 export type SnapshotHistory = { index: ContentsIndex; raftIndex: number };
-export type HistoryComparison = {
+type HistoryComparison = {
   /** How many records and tables of the later snapshot have an index that the earlier one rules out. */
   contradictions: number;
   /** The two histories share no write above this raft index. */

@@ -7,7 +7,7 @@ import type { ChangeCounts, ChangeType } from "./contract.ts";
 /**
  * Called for each change, with the key's bytes from `start` to `end`, which are overwritten later.
  */
-export type OnKeyChange = (change: ChangeType, keys: Buffer, start: number, end: number) => void;
+type OnKeyChange = (change: ChangeType, keys: Buffer, start: number, end: number) => void;
 
 /**
  * What counts as a changed key. `writes`: every write. `values`: not a write that is known to have kept the value and the

@@ -5,7 +5,7 @@ import { type DecodedFieldValue, type RecordFields, zeroTime } from "../records/
 import { type FieldOwner, isDerivedField, isRepeatedNodeField } from "./derived-fields.ts";
 import { classifyNestedNames, type FieldNaming, isOptionalBlock } from "./field-naming.ts";
 
-export type CanonicalRecord = {
+type CanonicalRecord = {
   /** The content that users care about. */
   readonly content: string;
   /** The fields that Consul writes automatically. */

@@ -23,7 +23,7 @@ import { createDifferenceTally, type DifferenceTally, kvTypeName } from "./tally
 
 export type OnDifference = (difference: Difference) => void | Promise<void>;
 
-export type PassOptions = {
+type PassOptions = {
   readonly start: StartVerifier;
   readonly onDifference?: OnDifference;
   readonly includeChurn?: boolean;

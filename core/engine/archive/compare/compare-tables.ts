@@ -12,7 +12,7 @@ import { explainMigratedRecords } from "./record-pairs.ts";
 import { decodeRecordEntry, isSameContent, type RecordEntry, type RecordsByKind } from "./record-table.ts";
 import { explainReplicated } from "./replicated.ts";
 
-export type RecordFinding =
+type RecordFinding =
   | { readonly difference: ArchiveRecordDifference }
   | {
       readonly difference: null;

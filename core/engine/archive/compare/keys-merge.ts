@@ -120,7 +120,7 @@ function reportPair(
 }
 
 /** Keys in memory, for archives with unsorted keys. If a key exists twice, the last one counts. */
-export type KeyMap = ReadonlyMap<string, BufferedKvRecord>;
+type KeyMap = ReadonlyMap<string, BufferedKvRecord>;
 
 /** Compares the keys of two archives that were read whole, in the order of their bytes. */
 export async function compareKeyMaps(a: KeyMap, b: KeyMap, handleKey: TakeKey): Promise<void> {

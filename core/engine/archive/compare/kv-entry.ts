@@ -62,7 +62,7 @@ export class BufferedKvRecord {
 }
 
 /** @param hashed store 32 bytes for longer values */
-export type KvRecordCopier = (record: KvRecord, hashed: boolean) => BufferedKvRecord;
+type KvRecordCopier = (record: KvRecord, hashed: boolean) => BufferedKvRecord;
 
 const hashBytes = 32;
 const noBytes = Buffer.alloc(0);

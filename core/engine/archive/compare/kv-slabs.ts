@@ -15,7 +15,7 @@ const slabBytesMin = 256 * 1024;
 const freeSlabsMax = 8;
 const freeSlabBytesMax = 1024 * 1024;
 
-export type Slabs = {
+type Slabs = {
   /** Returns a slab with this many free bytes after the used ones. It stays unchanged until the next call. */
   readonly withSpace: (bytes: number) => KvSlab;
 };

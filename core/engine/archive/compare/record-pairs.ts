@@ -8,7 +8,7 @@ import { toCanonicalRecord } from "./canonical.ts";
 import { globalManagement, hasPolicy } from "./derived.ts";
 
 /** Records that exist on only one side. */
-export type UnpairedRecords = {
+type UnpairedRecords = {
   readonly onlyBefore: readonly OtherRecord[];
   readonly onlyAfter: readonly OtherRecord[];
 };

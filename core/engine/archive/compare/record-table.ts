@@ -33,7 +33,7 @@ export type RecordEntry = RecordSide & {
 export type RecordsByKind = ReadonlyMap<RecordKind, ReadonlyMap<string, RecordEntry>>;
 
 /** Fills a table: call `add` for each record that `recognizes` hasn't taken. */
-export type TableSide = {
+type TableSide = {
   readonly table: RecordsByKind;
   readonly add: (record: OtherRecord, raw?: Uint8Array) => void;
   readonly recognizes: (raw: Uint8Array) => boolean;

@@ -38,7 +38,7 @@ export type TextDiffResult =
       readonly kind: "too-large" | "too-different";
     };
 
-export type DiffTextOptions = {
+type DiffTextOptions = {
   /** Compares pretty forms where both texts are JSON. */
   readonly pretty?: boolean;
   /** Unchanged lines around a change. Default: 3. */

@@ -1,13 +1,13 @@
 // Recognizes the type of a value. Browser-safe.
 import { toPrettyJson } from "./json-text.ts";
 
-export type ValueKind = "json" | "text" | "binary";
+type ValueKind = "json" | "text" | "binary";
 
 /** Longer values are not parsed as JSON. By default, Consul accepts at most 512 KiB. */
 const jsonBytesMax = 4 * 1024 * 1024;
 
 /** Decodes UTF-8 without control characters (except tab, line ends and form feed), or returns null. */
-export function decodePrintableText(bytes: Uint8Array): string | null {
+function decodePrintableText(bytes: Uint8Array): string | null {
   for (const byte of bytes) {
     if ((byte < 0x20 && byte !== 0x09 && byte !== 0x0a && byte !== 0x0c && byte !== 0x0d) || byte === 0x7f) {
       return null;

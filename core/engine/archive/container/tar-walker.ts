@@ -7,7 +7,7 @@ export type MemberSink = { readonly write: (bytes: Buffer) => void; readonly end
 
 export type TarMember = { readonly name: string; readonly bytes: number; readonly kind: TarHeader["kind"] };
 
-export type TarEvents = {
+type TarEvents = {
   /** A member begins, its header at `offset` in the tar. Returning null skips its content. */
   readonly onMember: (member: TarMember, offset: number) => MemberSink | null;
   /** A fault after which reading continues. */

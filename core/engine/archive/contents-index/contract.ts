@@ -1,7 +1,7 @@
 // The results of an index, in types that the browser can share. Don't import node: modules here.
 import type { RecordFields, RecordKind } from "../records/visitor.ts";
 
-export type JsonValue =
+type JsonValue =
   null | boolean | number | string | readonly JsonValue[] | { readonly [name: string]: JsonValue };
 
 /** Facts about the archive that are known after reading it. More can be added. */

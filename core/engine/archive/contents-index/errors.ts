@@ -1,5 +1,5 @@
 /** What is wrong with an index. */
-export type ContentsIndexErrorCode =
+type ContentsIndexErrorCode =
   /** The bytes are no index of this program. */
   | "NOT_AN_INDEX"
   /** The index has another format version. */

@@ -6,7 +6,7 @@ import { KvBlockEncoder } from "./kv-block-encoder.ts";
 import { separatorBytesMax } from "./limits.ts";
 
 /** A sequence of blocks whose keys are in byte order from the first to the last. */
-export type KvRunWriter = {
+type KvRunWriter = {
   /** Returns false and does nothing if the key comes before the last one. */
   readonly add: (record: KvRecord, fingerprint: number | null) => boolean;
   /** Ends the last block, and writes the run's part of the directory. */

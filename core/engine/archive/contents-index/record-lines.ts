@@ -42,7 +42,7 @@ export const parseLineIdentity = (line: string): string =>
 export const extractFieldsText = (line: string): string => line.slice(matchLineHead(line)[0].length);
 
 /** A text to search for. */
-export type RecordFilter = {
+type RecordFilter = {
   /** Lower case; empty when everything is wanted. */
   readonly text: string;
   /** The same text as escaped in JSON. */

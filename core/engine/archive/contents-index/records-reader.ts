@@ -9,7 +9,7 @@ import { pageRecordCharsFull } from "./limits.ts";
 import { decodeRecordLine, mayLineMatchFilter, toRecordFilter } from "./record-lines.ts";
 import type { KindDirectory } from "./tail-reader.ts";
 
-export type RecordsQuery = {
+type RecordsQuery = {
   readonly limit: number;
   readonly after?: string;
   /** Only records with this text in their identity or in any text or number of their fields. Case-insensitive. */

@@ -12,7 +12,7 @@ import { createKindWriter, type KindWriter } from "./record-writer.ts";
 import { isLongKey, shortenLongKey } from "./short-key.ts";
 import type { ValueFingerprinter } from "./value-fingerprint.ts";
 
-export type ContentsIndexWriterOptions = {
+type ContentsIndexWriterOptions = {
   /** Gets the index piece by piece, in order. The callee owns each piece. */
   readonly onBytes: (chunk: Uint8Array) => void;
   /** Calculates the keyed fingerprint that replaces a secret. */
@@ -25,14 +25,14 @@ export type ContentsIndexWriterOptions = {
   readonly keepsLongKeys?: true;
 };
 
-export type ContentsIndexSummary = {
+type ContentsIndexSummary = {
   readonly indexBytes: number;
   readonly keys: number;
   /** The number of keys that were out of byte order or repeated. A Consul server writes none, but shortened names can be. */
   readonly lateKeys: number;
 };
 
-export type ContentsIndexWriter = Required<Pick<RecordVisitor, "kv" | "other">> & {
+type ContentsIndexWriter = Required<Pick<RecordVisitor, "kv" | "other">> & {
   /**
    * Finishes the index. It can't be opened before.
    *

@@ -17,7 +17,7 @@ import type { IdentityReport, KindIdentity } from "./contract.ts";
 import { toKindAndIdentityKey, toNodeIdentity } from "./restore-facts.ts";
 import { createTombstoneSet } from "./tombstone-set.ts";
 
-export type IdentityOptions = {
+type IdentityOptions = {
   /** Reads the archive that should be there, from its beginning. */
   readonly wanted: () => Promise<AsyncIterable<Buffer>>;
   /** Reads the archive that was fetched. */

@@ -45,6 +45,6 @@ export class BoundedCounts {
 }
 
 /** Compares the bytes of UTF-8, like Go. JavaScript's order differs beyond U+FFFF. */
-export function compareText(a: string, b: string): number {
+function compareText(a: string, b: string): number {
   return Buffer.compare(Buffer.from(a), Buffer.from(b));
 }

@@ -26,7 +26,7 @@ export type NamedCounts = {
 /** Names in byte order, and whether some were dropped because there were too many. */
 export type NameList = { readonly names: readonly string[]; readonly hasMore: boolean };
 
-export type KvPrefix = {
+type KvPrefix = {
   /** The first parts of the keys, joined by `/`; without the last `/`. */
   readonly prefix: string;
   readonly count: number;

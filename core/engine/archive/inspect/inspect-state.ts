@@ -7,10 +7,7 @@ import { createMetaSink, createStateSink } from "../verify/member-readers.ts";
 import type { Inspection } from "./contract.ts";
 import { createInspector, type InspectorOptions } from "./inspector.ts";
 
-export type StateReport = Pick<
-  VerifyReport,
-  "ok" | "findings" | "meta" | "stateBytes" | "records" | "lastIndex"
-> & {
+type StateReport = Pick<VerifyReport, "ok" | "findings" | "meta" | "stateBytes" | "records" | "lastIndex"> & {
   readonly stateSha256: string;
 };
 

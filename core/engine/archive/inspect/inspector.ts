@@ -17,7 +17,7 @@ export type InspectorOptions = {
 /** The parts of a report that an inspection needs. */
 export type InspectedReport = Pick<VerifyReport, "meta" | "records">;
 
-export type Inspector = RecordVisitor & {
+type Inspector = RecordVisitor & {
   /** Call it once, after the last record. If the report has a fault, the result only covers the records before it. */
   readonly result: (report: InspectedReport) => Inspection;
 };

@@ -14,7 +14,7 @@ import { findRequiredFieldViolations } from "./needed-values.ts";
 import { findTemplateFault } from "./query-template.ts";
 import { isStoredUuid } from "./uuid.ts";
 
-export type LoadCheck = Required<Pick<RecordVisitor, "kv" | "other">> & {
+type LoadCheck = Required<Pick<RecordVisitor, "kv" | "other">> & {
   /** Problems that would stop any Consul version. */
   readonly result: () => LoadFault[];
 };

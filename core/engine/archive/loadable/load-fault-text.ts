@@ -1,7 +1,7 @@
 import type { LoadFault } from "./contract.ts";
 import { getLoadRule, judgeLoadOnSourceVersion } from "./verdict.ts";
 
-export type LoadFaultTexts = {
+type LoadFaultTexts = {
   /** The problem with the names of the records, in complete sentences. */
   readonly detail: string;
   /** How to fix it in the cluster with these records, or null if a cluster can't have such records. */
@@ -14,7 +14,7 @@ export function describeLoadFaults(faults: readonly LoadFault[]): LoadFaultTexts
 }
 
 /** A snapshot that its own Consul can't restore, although it was saved without an error. */
-export type OwnLoadProblem = {
+type OwnLoadProblem = {
   /** False where its version isn't known, or the rule is a guess. */
   readonly isCertain: boolean;
   /** "Consul 1.8.7 can't load this snapshot again" */

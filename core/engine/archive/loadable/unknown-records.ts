@@ -14,7 +14,7 @@ import {
   isVersionCovered,
 } from "./versions.ts";
 
-export type RecordQuestion = {
+type RecordQuestion = {
   /** The record types and the kinds of config entries in the snapshot. */
   types: readonly { type: number; name: string; count: number }[];
   configKinds: readonly string[];
@@ -24,7 +24,7 @@ export type RecordQuestion = {
 };
 
 /** Records that a server may not know, in words: `Peering (type 35, 1)`. Its leader crashes when it reads an unknown one. */
-export type UnknownRecords = {
+type UnknownRecords = {
   /** The server doesn't know these. */
   refused: string[];
   /** Snapkeep doesn't know these, including the refused ones. */

@@ -3,7 +3,7 @@ import type { LoadFault } from "./contract.ts";
 import { type LoadRule, loadRules } from "./rules.ts";
 import { isVersionInSpans, type VersionSpan } from "./version-span.ts";
 
-export type LoadVerdict = {
+type LoadVerdict = {
   /** Problems that stop this version. */
   readonly stops: readonly LoadFault[];
   /** Problems that might stop it: the version or edition is unknown, or the rule is a guess. */

@@ -1,5 +1,5 @@
 /** Wraps an error of a visitor, so that the code in between doesn't treat it as a finding. */
-export class VisitorError extends Error {
+class VisitorError extends Error {
   override readonly name = "VisitorError";
 
   constructor(cause: unknown) {

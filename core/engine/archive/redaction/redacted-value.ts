@@ -21,7 +21,7 @@ export function isRedactedValue(value: unknown): value is RedactedFieldValue {
 }
 
 /** The bytes for a secret's length and fingerprint: the same for equal values, whatever their order. */
-export function toSecretBytes(value: DecodedFieldValue): Uint8Array {
+function toSecretBytes(value: DecodedFieldValue): Uint8Array {
   if (value instanceof Uint8Array) return value;
   return new TextEncoder().encode(typeof value === "string" ? value : toSortedJson(value, 0));
 }

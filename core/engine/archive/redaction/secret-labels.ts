@@ -9,7 +9,7 @@ import { splitIntoLowercaseParts } from "./split-name.ts";
  * `secret`: only a value of its own is, because `token-service:` is followed by that service's settings. `description`:
  * it stays readable even in a group, like `username`.
  */
-export type LabelKind = "group" | "secret" | "description" | "other";
+type LabelKind = "group" | "secret" | "description" | "other";
 
 /** Files have many settings about a secret, such as `token-uri` and `secretName`. A password in them is still found. */
 const describingEndings: ReadonlySet<string> = new Set([

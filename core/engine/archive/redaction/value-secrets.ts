@@ -2,7 +2,7 @@ import { isUtf8 } from "node:buffer";
 import { findSecrets } from "./find-secrets.ts";
 import type { TextSpan } from "./secret-shapes.ts";
 
-export type ValueSecrets = {
+type ValueSecrets = {
   /** Each line of a secret is its own part, so that the lines keep their numbers if it is replaced. */
   parts: Iterable<{ readable: Buffer; secret: Buffer }>;
   /** What follows the last secret. */

@@ -16,7 +16,7 @@ export type ThreadSource = {
   readonly end: () => void;
 };
 
-export type HostedSource = ThreadSource & {
+type HostedSource = ThreadSource & {
   readonly onBytesConsumed: (bytes: number) => void;
   readonly fail: (reason: unknown) => void;
 };

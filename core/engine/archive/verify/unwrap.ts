@@ -14,7 +14,7 @@ import {
 import { isTar } from "./recognize.ts";
 
 /** A file without its wrappers. `name` is its path within tar files, and empty without one. */
-export type Unwrapped = { name: string; found: FileKind; content: AsyncIterable<Buffer> };
+type Unwrapped = { name: string; found: FileKind; content: AsyncIterable<Buffer> };
 
 /**
  * Yields the files inside of gzip and tar files, without opening snapshots. A snapshot that has lost its compression

@@ -117,7 +117,7 @@ const healthSchema = z.object({
     .nullable()
     .transform((servers) => servers ?? []),
 });
-export type AutopilotHealth = z.output<typeof healthSchema>;
+type AutopilotHealth = z.output<typeof healthSchema>;
 
 const autopilotDenials = new WeakMap<ConsulClient, unknown>();
 

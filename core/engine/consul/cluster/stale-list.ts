@@ -10,7 +10,7 @@ export type ListRequest = {
   signal: AbortSignal;
 };
 
-export type OpenList = {
+type OpenList = {
   index: number;
   isFiltered: boolean;
   isFromLeader: boolean;

@@ -14,7 +14,7 @@ import { assertIpLiteralAllowed, type ConsulConnection } from "./connection.ts";
 import { redirectStatuses, redirectsMax, resolveRedirectUrl } from "./redirects.ts";
 import { createTransport } from "./transport.ts";
 
-export type ConsulRequestOptions = Omit<Dispatcher.RequestOptions, "origin" | "path" | "headers"> & {
+type ConsulRequestOptions = Omit<Dispatcher.RequestOptions, "origin" | "path" | "headers"> & {
   /** Replaces the connection's token for this request. */
   token?: string;
   headers?: Record<string, string>;

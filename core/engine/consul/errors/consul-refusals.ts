@@ -6,7 +6,7 @@ export const tokenHelp =
   'Snapshots and restores require an ACL token with acl = "write" (a management token).';
 
 /** The meaning of one of Consul's own texts, and how to fix it. */
-export type ConsulRefusal = { code: ErrorCode; help: string; retryable: boolean; reason?: ErrorReason };
+type ConsulRefusal = { code: ErrorCode; help: string; retryable: boolean; reason?: ErrorReason };
 
 /** `snapshotHelp`: what to do if the refused request was one for a snapshot or a restore. */
 type Row = {

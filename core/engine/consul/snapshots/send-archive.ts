@@ -52,7 +52,7 @@ export async function assertArchiveUnchanged(archive: ArchiveToSend, signal: Abo
   );
 }
 
-export type SendArchiveOptions = {
+type SendArchiveOptions = {
   client: ConsulClient;
   datacenter: string;
   token: string | undefined;

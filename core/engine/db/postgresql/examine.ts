@@ -5,7 +5,7 @@ import { type PostgresqlContents, readPostgresqlDataState } from "./contents.ts"
 import { createPostgresqlError, deniedCode, readOnlyCode } from "./faults.ts";
 import { assertServerVersionAndEncoding } from "./migrations.ts";
 
-export type PostgresqlExamination = Pick<PostgresqlConnection, "schema" | "protection"> & {
+type PostgresqlExamination = Pick<PostgresqlConnection, "schema" | "protection"> & {
   address: string;
   state: PostgresqlContents["state"];
   /** Whether the tables are in another schema than the one of the URL. */

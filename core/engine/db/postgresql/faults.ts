@@ -6,7 +6,7 @@ import { formatDatabaseAddress, parsePostgresqlUrl } from "./address.ts";
 /** Quoted for SQL. */
 type Names = { user: string; database: string; schema: string };
 
-export type PostgresqlFault = {
+type PostgresqlFault = {
   /** A clause without names, for clients that aren't signed in. */
   cause: string;
   /** Whether it stays until an administrator acts. */

@@ -22,7 +22,7 @@ export type ActiveInstanceStatus = {
   fault: string | null;
 };
 
-export type LeaseOptions = PostgresqlSource & {
+type LeaseOptions = PostgresqlSource & {
   /** Where other instances reach this one. */
   address: string;
   /** Asked before each attempt. @returns why nothing may be written yet, or null. */

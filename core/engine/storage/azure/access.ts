@@ -1,5 +1,5 @@
 /** The texts that a user typed or pasted, in any of the fields. */
-export type AzureAccessInput = { account: string; container: string; key: string };
+type AzureAccessInput = { account: string; container: string; key: string };
 export type AzureAccess = {
   /** The URL of the account's blobs, without a trailing slash. */
   endpoint: string;
@@ -9,7 +9,7 @@ export type AzureAccess = {
   accountKey: string;
   sas: string;
 };
-export type AccessProblem = { field: keyof AzureAccessInput; problem: string };
+type AccessProblem = { field: keyof AzureAccessInput; problem: string };
 
 const emptyAccess: AzureAccess = { endpoint: "", account: "", container: "", accountKey: "", sas: "" };
 const isConnectionString = /(?:^|;)(?:AccountName|BlobEndpoint|SharedAccessSignature)=/i;

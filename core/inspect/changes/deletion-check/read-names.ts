@@ -18,10 +18,10 @@ import {
 } from "./lists.ts";
 
 /** `names` is null after its memory was needed for another datacenter. */
-export type NameListing = { index: number; count: number; digest: string; names: NameSet | null };
+type NameListing = { index: number; count: number; digest: string; names: NameSet | null };
 export type NameListings = ReadonlyMap<ListedKind, NameListing>;
 
-export type NameListsRequest = {
+type NameListsRequest = {
   client: ConsulClient;
   datacenter: string;
   wanted: ListsToRead;

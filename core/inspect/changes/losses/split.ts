@@ -24,7 +24,7 @@ import { toFolderKeyPath } from "./missing-parts.ts";
 import { applyLossEvent, type LossMoment } from "./state.ts";
 
 /** `paths`: a folder ends with a slash, and any other path is one key. `looseKeysIn`: folders without their subfolders. */
-export type LossChoice = {
+type LossChoice = {
   paths: readonly string[];
   looseKeysIn: readonly string[];
   kinds: readonly LossKind[];

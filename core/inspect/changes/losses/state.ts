@@ -14,8 +14,7 @@ import type { LossRecord } from "../store.ts";
  * The other states are ends. If its last record is back, a waiting loss has `passed`, a noticed one is `back`, and the
  * other two are `resolved`. A user can end any open loss as `intended`.
  */
-export type LossState =
-  "waiting" | "noticed" | "quiet" | "alerted" | "passed" | "back" | "resolved" | "intended";
+type LossState = "waiting" | "noticed" | "quiet" | "alerted" | "passed" | "back" | "resolved" | "intended";
 
 /**
  * - `seenAsNotice`, `seenWithAllNames` and `seenAsWarning` are the results of a second look.
@@ -58,10 +57,7 @@ export const lossTransitions: Record<LossState, Partial<Record<LossEvent, LossSt
   intended: {},
 };
 
-export type LossStateColumns = Pick<
-  LossRecord,
-  "isSeenTwice" | "alertedAt" | "isQuiet" | "endedAt" | "markedBy"
->;
+type LossStateColumns = Pick<LossRecord, "isSeenTwice" | "alertedAt" | "isQuiet" | "endedAt" | "markedBy">;
 
 export function getLossState(loss: LossStateColumns): LossState {
   const isOpen = loss.endedAt === null;

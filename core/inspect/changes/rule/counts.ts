@@ -19,7 +19,7 @@ function findLowestCounts(history: readonly TimedCounts[]): LastingRecordCounts 
 }
 
 /** The counts that a new snapshot is compared with. A type that one of them lacks isn't judged by it. */
-export type ReferenceCounts = {
+type ReferenceCounts = {
   /** The lowest counts of the month. */
   usual: LastingRecordCounts;
   /** The lowest counts of the last hours. */

@@ -3,7 +3,7 @@ import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { OfferDeps } from "./offers.ts";
 
-export type LeaderReading = Datacenter & { sinceMs: number; raftIndex: number | null; indexAskedMs?: number };
+type LeaderReading = Datacenter & { sinceMs: number; raftIndex: number | null; indexAskedMs?: number };
 type Recovered = Datacenter & Pick<DatacenterHealth, "raftIndex" | "recoveredAt">;
 type LeaderWatchState = {
   snapshot: TakenSnapshot | undefined;

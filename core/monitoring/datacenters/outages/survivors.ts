@@ -20,7 +20,7 @@ export type OutageSnapshots = { good: RaftSnapshot | null; stale: readonly RaftS
 export type Survivor = { id: string; httpAddress: string | null; index: number | null };
 
 /** Whether some servers have all writes that Snapkeep has in a snapshot. */
-export type SurvivorStanding = "current" | "behind" | "unknown";
+type SurvivorStanding = "current" | "behind" | "unknown";
 
 export function pickNewerStaleSnapshot({ good, stale: [highest] }: OutageSnapshots): RaftSnapshot | null {
   return highest !== undefined && highest.raftIndex > (good?.raftIndex ?? 0) ? highest : null;

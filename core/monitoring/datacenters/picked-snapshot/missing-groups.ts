@@ -13,7 +13,7 @@ import { selectionsMax } from "#core/restore/partial/contract.ts";
 import type { PickGroup } from "../contract.ts";
 import { buildPhrase, toNamePhrase } from "../phrase.ts";
 
-export const stripFolderPrefix = (folder: string, names: readonly string[]): string[] =>
+const stripFolderPrefix = (folder: string, names: readonly string[]): string[] =>
   names.map((name) => (name !== folder && name.startsWith(folder) ? name.slice(folder.length) : name));
 
 function formatPartNote({ kind, selections, tokenCheck }: RestorableMissingRecords["parts"][number]): string {

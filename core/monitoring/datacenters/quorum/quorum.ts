@@ -3,7 +3,7 @@ import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import type { ServerState } from "../contract.ts";
 import type { Survivor } from "../outages/survivors.ts";
 
-export type QuorumPeer = ServerState & {
+type QuorumPeer = ServerState & {
   /** Empty if it is unknown. */
   id: string;
   isVoter: boolean;

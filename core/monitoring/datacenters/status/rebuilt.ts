@@ -10,7 +10,7 @@ import { formatStatusTime } from "./status-rule.ts";
 type SnapshotMoment = { snapshotId: string; takenAt: string };
 
 /** A datacenter that has, or may have, new servers without its data. */
-export type ServerRebuild = {
+type ServerRebuild = {
   snapshot: SnapshotMoment;
   /** What the servers lack. null: they reject the token, as the old ones would after it was deleted. */
   lacking: { words: string; loss: Loss | LargeLoss } | null;

@@ -20,7 +20,7 @@ export function parseTimelineCursor(text: string | undefined): TimelinePosition 
 }
 
 /** A row, and the time of the oldest entry that it stands for. */
-export type FoldedTimelineRow = { row: TimelineRow; oldestMs: number };
+type FoldedTimelineRow = { row: TimelineRow; oldestMs: number };
 
 /**
  * Folds consecutive routine snapshots of one day into one row. The same goes for failures with the same text.

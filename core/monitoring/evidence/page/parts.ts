@@ -32,7 +32,7 @@ export const renderWithDetail = (main: ReportCell, detail: string | null): Marku
 export const renderProblem = (text: string): Markup => html`<span class="bad">${text}</span>`;
 export const renderTimeCell = (at: string): Markup => html`<span class="w">${formatReportTime(at)}</span>`;
 
-export const resultLabels: Record<AnswerResult, string> = {
+const resultLabels: Record<AnswerResult, string> = {
   exception: "Exception",
   review: "To review",
   unknown: "Unknown",
@@ -50,8 +50,7 @@ export const formatReportMinutes = (minutes: number): string =>
   minutes < 120 ? `${minutes} min` : `${Math.round(minutes / 6) / 10} h`;
 
 /** The end of a period is the start of the day after it. */
-export const formatLastDay = (to: string): string =>
-  formatReportDay(new Date(Date.parse(to) - 1).toISOString());
+const formatLastDay = (to: string): string => formatReportDay(new Date(Date.parse(to) - 1).toISOString());
 export const formatReportPeriod = ({ from, to }: Pick<EvidenceReport, "from" | "to">): string =>
   `${formatReportDay(from)} to ${formatLastDay(to)}`;
 

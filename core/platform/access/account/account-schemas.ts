@@ -40,7 +40,7 @@ export const codeSchema = z
 export const changePasswordInput = z.object({ currentPassword, newPassword: passwordSchema });
 export const endedOtherSessions = z.object({ ended: z.number().int() });
 
-export const sessionView = z.object({
+const sessionView = z.object({
   id: z.string(),
   startedAt: z.iso.datetime(),
   /** The last activity, to a minute. */

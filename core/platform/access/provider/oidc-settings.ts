@@ -38,7 +38,7 @@ export type OidcSettings = {
   twoFactorAcr: string[];
 };
 
-export const defaultProviderName = "single sign-on";
+const defaultProviderName = "single sign-on";
 
 /**
  * The identity provider from the environment, or null.

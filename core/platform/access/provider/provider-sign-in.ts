@@ -41,7 +41,7 @@ type ProviderAttempt = SignInAttempt & {
 /** Timeout for the whole exchange with the provider. */
 const exchangeMs = 20_000;
 
-export type ProviderOutcome =
+type ProviderOutcome =
   | { caller: UserCaller; setCookies: string[]; next: string }
   /** `error`: what the provider or the sign-in library said. It and `groupsText` are only for administrators. */
   | {

@@ -23,7 +23,7 @@ export type SignedIn = { caller: UserCaller; setCookies: string[] };
 export type SignInAnswer =
   ({ next: "done" } & SignedIn) | { next: "code" | "password"; caller: null; setCookies: string[] };
 
-export type PasswordAttempt = { username: string; password: string; newPassword?: string };
+type PasswordAttempt = { username: string; password: string; newPassword?: string };
 export type CodeAttempt = {
   code?: string;
   recoveryCode?: string;

@@ -21,7 +21,7 @@ export const signInMethods = z.object({
   provider: z.string().nullable(),
 });
 
-export const userView = z.object({
+const userView = z.object({
   id: z.string(),
   name: z.string(),
   grants: z.array(grantView),

@@ -7,7 +7,7 @@ import { type ApprovalEntryStore, createApprovalEntryStore, type LinkedEntry } f
 
 type EntryIds = Pick<AuditEntry, "targetId" | "requestId" | "correlationId">;
 /** `correlationIds`: those of the request, the approval and the action. `targetId`: that of the action. */
-export type ApprovedAction = AuditApproval & { targetId: string | null; correlationIds: string[] };
+type ApprovedAction = AuditApproval & { targetId: string | null; correlationIds: string[] };
 export type ApprovalLookup = (entry: Pick<AuditEntry, "correlationId">) => ApprovedAction | null;
 
 const entriesAtOnce = 200;

@@ -36,7 +36,7 @@ export type CanonicalFields = readonly (string | number | null)[];
 export type StoredRow = readonly [fields: CanonicalFields, hash: string | null, seal: string | null];
 export type ChainLink = { entry: number; hash: string };
 /** The data covered by a segment's seal. The header of the file itself has no `fileSha256`. */
-export type SegmentFacts = {
+type SegmentFacts = {
   firstEntry: number;
   lastEntry: number;
   previousHash: string;

@@ -25,8 +25,8 @@ const header = z.object({
   lastHash: z.string(),
   seal: z.string(),
 });
-export type ArchiveHeader = z.infer<typeof header>;
-export type ArchiveCheck = {
+type ArchiveHeader = z.infer<typeof header>;
+type ArchiveCheck = {
   ok: boolean;
   /** The disk has failed or denied access, which says nothing about the file's content. */
   isUnread?: true;

@@ -27,7 +27,7 @@ import {
 } from "./terms.ts";
 
 type Store = Pick<AuditStore, "queryJson" | "dialect" | "onDatabase">;
-export type SearchResult = {
+type SearchResult = {
   entries: number[];
   more: boolean;
   total: number;

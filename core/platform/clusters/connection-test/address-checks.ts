@@ -16,7 +16,7 @@ import { createConnectionPass, createConnectionWarning } from "./check.ts";
 import type { DeadlineWaiter } from "./deadline.ts";
 
 /** The datacenters that an address lists, or its failure. */
-export type Probe = { address: string; result: Promise<string[] | AppError> };
+type Probe = { address: string; result: Promise<string[] | AppError> };
 export type DatacenterServers = { datacenter: string; servers: RaftServers };
 type Reached = { address: string; datacenters: string[] };
 

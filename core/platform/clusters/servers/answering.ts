@@ -9,7 +9,7 @@ import { extractServers, type RaftServers } from "#core/kernel/consul/consul-ser
 import { nullIfExpected } from "#core/kernel/errors.ts";
 
 /** Without a token or an address, the client uses its own. */
-export type ServerQuestion = {
+type ServerQuestion = {
   client: ConsulClient;
   datacenter: string;
   token?: string;

@@ -4,7 +4,7 @@ import type { FolderStore, LoggedSnapshot } from "../store.ts";
 import type { LogRequest } from "./request.ts";
 
 type Origin = Pick<FolderSnapshotRow, "note" | "byName" | "source" | "isForFolder">;
-export type OriginFinder = (snapshot: LoggedSnapshot) => Origin;
+type OriginFinder = (snapshot: LoggedSnapshot) => Origin;
 
 const hiddenOrigin: Origin = { note: null, byName: null, source: null, isForFolder: false };
 

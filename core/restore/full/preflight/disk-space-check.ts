@@ -1,7 +1,7 @@
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import { createPassedCheck, createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 
-export type DiskSpaceQuestion = {
+type DiskSpaceQuestion = {
   /** In the archive store. null: unknown. */
   readonly freeBytes: number | null;
   /**

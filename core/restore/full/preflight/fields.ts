@@ -124,7 +124,7 @@ const fieldsSince: { readonly [kind in RecordKind]?: readonly Row[] } = {
 /** Since this version, a service can have several ports. Older servers leave such a service without any. */
 const severalPorts: ConsulVersion = [1, 22, 0];
 
-export type UnsupportedData = {
+type UnsupportedData = {
   /** `kind Path.Of.Field`, sorted. */
   readonly fields: readonly string[];
   /** Services that would have no port: `web-1 on node-3`. */

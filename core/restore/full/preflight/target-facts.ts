@@ -5,7 +5,7 @@ import type { PreflightCheckView, PreflightView } from "../contract.ts";
 import type { RestoreStore } from "../store.ts";
 import { checkMaySkipSafety } from "../without-safety.ts";
 
-export type TargetFactsDeps = {
+type TargetFactsDeps = {
   store: RestoreStore;
   snapshots: SnapshotService;
   clusters: ClusterService;

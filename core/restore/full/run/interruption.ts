@@ -6,7 +6,7 @@ import type { RestoreRunDeps } from "./deps.ts";
 type Deps = Pick<RestoreRunDeps, "store" | "clock">;
 
 /** Why a run ended early: for its log, for its row, and for a run that had sent nothing. */
-export type Interruption = { line: string; sent: string; unsent: string };
+type Interruption = { line: string; sent: string; unsent: string };
 
 export const snapkeepStopped: Interruption = {
   line: "interrupted: Snapkeep was restarted",

@@ -7,7 +7,7 @@ import type { RestoreSecrets } from "./deps.ts";
 import { parseAcceptedWarningNames } from "./outcome-text.ts";
 import type { RestoreStepRecorder } from "./steps.ts";
 
-export type TokensTried = {
+type TokensTried = {
   row: RestoreRecord;
   secrets: RestoreSecrets;
   tokens: readonly (string | undefined)[];

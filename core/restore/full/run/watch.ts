@@ -14,7 +14,7 @@ import type { CheckCounter } from "./check-counter.ts";
 const sampleEveryMs = 5_000;
 
 /** The leader's name is only for the steps and the log. The stored sample has its address. */
-export type NamedSample = RestoreSample & { leaderName?: string };
+type NamedSample = RestoreSample & { leaderName?: string };
 
 /** Checks a datacenter's leader, servers and health checks. Unreadable values are null. */
 export async function fetchDatacenterSample(
@@ -56,7 +56,7 @@ export async function fetchDatacenterSample(
   };
 }
 
-export type MonitoringOptions = {
+type MonitoringOptions = {
   /** Checks the datacenter and saves the result. null ends the monitoring. */
   takeSample: () => Promise<NamedSample | null>;
   /** An error of Snapkeep itself says nothing about the datacenter, and the next check may succeed. */

@@ -14,7 +14,7 @@ type Linking = {
   /** The policies and roles of the plan that exist after it, by their ID in the snapshot and by earlier ones. */
   targets: ReadonlyMap<string, WantedRecord>;
 };
-export type PlannedAclLink = ComparedPlanRecord & { holder: WantedRecord };
+type PlannedAclLink = ComparedPlanRecord & { holder: WantedRecord };
 
 const getLinkField = ({ kind }: WantedRecord) => (kind === "acl-role" ? "Roles" : "Policies");
 const toRequestBody = ({ kind, fields }: WantedRecord, acls: AclSet) =>

@@ -40,7 +40,7 @@ const answer = z.object({
   Results: z.array(z.object({ KV: entry.nullish() })).nullish(),
   Errors: z.array(z.object({ OpIndex: z.number(), What: z.string() })).nullish(),
 });
-export type TransactionAnswer = {
+type TransactionAnswer = {
   results: { key: string; live: LiveKvEntry }[];
   errors: { at: number; what: string }[];
 };

@@ -6,7 +6,7 @@ import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { PartialRestoreStore } from "../store.ts";
 
-export type SnapshotAfterRestoreDeps = {
+type SnapshotAfterRestoreDeps = {
   store: Pick<PartialRestoreStore, "listSnapshotsDue" | "moveSnapshotsDue">;
   clusters: Pick<ClusterService, "exists">;
   snapshots: Pick<SnapshotService, "findLatestGoodId" | "findLatestAttempt" | "countRunning">;

@@ -5,7 +5,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
 import type { AssertFits, PartialRestoreFiles } from "./files.ts";
 
-export type PlanSpaceDeps = {
+type PlanSpaceDeps = {
   /** The folder for plans. */
   folder: string;
   archivesFolder: string;

@@ -17,7 +17,7 @@ export const storedResult = defineStoredJson(
   "the results of a partial restore",
   z.union([itemResult.extend({ n: z.number() }), z.object({ sent: z.array(z.number()), undo: z.boolean() })]),
 );
-export type PlanResults = {
+type PlanResults = {
   /** By the number of the item. */
   byItem: Map<number, ItemResult>;
   /** Sent requests without a result at the end of the file: at most one transaction or one record. */

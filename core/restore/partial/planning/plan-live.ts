@@ -15,7 +15,7 @@ import {
 } from "./plan-archive.ts";
 
 /** The current state of a wanted key in the datacenter. */
-export type LiveMatch = {
+type LiveMatch = {
   index: number;
   bytes: number;
   digest: string;

@@ -45,7 +45,7 @@ export function formatQuotedNames(names: readonly string[], count = names.length
 export const describeLeftOutKeys = (names: readonly string[], reason: string): string =>
   `${formatKeyCount(names.length, "is", "are")} not included, ${reason}: ${formatQuotedNames(names)}.`;
 
-export const describeLeftOutLocks = (locks: readonly string[]): string =>
+const describeLeftOutLocks = (locks: readonly string[]): string =>
   `${describeLeftOutKeys(locks, "because locks aren't data")} A key counts as a lock if a session holds it now or in the snapshot, or if it is a released lock or a semaphore of Consul. To restore a lock anyway, select it by its full name.`;
 
 /** Describes what the plan leaves out and what users might not expect, one sentence each. */

@@ -5,7 +5,7 @@ import type { LiveKeys } from "../planning/plan-live.ts";
 import { formatQuotedNames } from "../planning/plan-notes.ts";
 import { formatLatin1KeyLabel, type RevertChoice, textToLatin1 } from "../selection/selection.ts";
 
-export type FolderSides = {
+type FolderSides = {
   wanted: SelectedSnapshotData;
   live: LiveKeys;
   /** The folder in the snapshot of `change`, or null. */

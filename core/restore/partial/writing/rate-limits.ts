@@ -3,7 +3,7 @@ import { type ConsulClient, isRateLimited, waitOutRateLimit } from "#core/engine
 /** If the same request is refused for this long, Consul isn't just busy. */
 const patienceMs = 120_000;
 
-export type RateLimitWaitOptions = {
+type RateLimitWaitOptions = {
   /** Aborts the wait. */
   stopped: AbortSignal;
   /** Gets the reason while waiting, and null when it continues. */

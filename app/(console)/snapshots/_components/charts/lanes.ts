@@ -14,7 +14,7 @@ export const measures: Record<Measure, { title: string; format: (value: number |
 export type MarkKind = "snapshot" | "file" | "stale" | "failed" | "unusable" | "restore";
 
 /** A snapshot or a restore in the chart. */
-export type ChartMark = {
+type ChartMark = {
   kind: MarkKind;
   href: string;
   atMs: number;

@@ -10,7 +10,7 @@ import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
 import type { Measure } from "#core/backup/snapshots/names.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 
-export type Tick = { value: number; label: string };
+type Tick = { value: number; label: string };
 
 const stepsMax = 3;
 

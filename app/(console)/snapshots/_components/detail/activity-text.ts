@@ -190,7 +190,7 @@ const kinds: Readonly<Record<string, Kind>> = {
   },
 };
 
-export type ActivityLine = {
+type ActivityLine = {
   icon: Icon;
   tone: "good" | "bad" | "warn" | "idle";
   /** The event, in bold. */
