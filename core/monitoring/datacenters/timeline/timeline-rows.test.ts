@@ -61,6 +61,8 @@ it("names both folders of an undone restore, and only them as names", () => {
     state: "undone",
     position: 0,
     isLast: true,
+    undoneAt: new Date(0),
+    undosJson: "[]",
     at: new Date(0).toISOString(),
     byName: "ada",
     reason: "",
