@@ -1,5 +1,5 @@
 # The image of deploy/container, in your registry
-image: registry.example.com/snapkeep:2.1.0
+image: registry.example.com/snapkeep:2.2.0
 # Such as [{name: registry-login}]
 imagePullSecrets: []
 

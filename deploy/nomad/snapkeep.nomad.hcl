@@ -65,7 +65,7 @@ job "snapkeep" {
     #    hook = "prestart"
     #  }
     #  config {
-    #    image   = "registry.example.com/snapkeep:2.1.0"
+    #    image   = "registry.example.com/snapkeep:2.2.0"
     #    command = "sh"
     #    args    = ["-c", "test -e \"$SNAPKEEP_DATA/snapkeep.db\" || snapkeep backup --restore s3://acme-consul/snapkeep/"]
     #  }
@@ -99,7 +99,7 @@ job "snapkeep" {
       kill_timeout = "90s"
 
       config {
-        image           = "registry.example.com/snapkeep:2.1.0"
+        image           = "registry.example.com/snapkeep:2.2.0"
         ports           = ["http"]
         readonly_rootfs = true
         cap_drop        = ["all"]
