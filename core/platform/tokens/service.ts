@@ -89,7 +89,7 @@ export function createTokenService(deps: {
         role: findStrongestRole(grants),
         makerId: row.makerId,
         grants,
-        within: creatorGrants,
+        ...(creatorGrants && { within: creatorGrants }),
       };
     },
 
