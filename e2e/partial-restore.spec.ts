@@ -137,7 +137,8 @@ test("another ACL token is only offered once Consul has hidden keys or refused a
   const input = { ...dc, snapshotId, selections: [{ prefix: "hidden/" }], token: weak.SecretID };
   await page.goto(`/recoveries/${(await send<{ id: string }>(page, "post", "/recoveries", input)).id}`);
   await expect(page.getByRole("heading", { name: "The plan doesn't include hidden/name" })).toBeVisible();
-  await expect(offer).toHaveCount(1);
+  // Another token can't help a plan that writes nothing.
+  await expect(offer).toHaveCount(0);
   await openComparison();
   await offer.click();
   await page.getByLabel("Token for this plan", { exact: true }).fill(world.dc1.token ?? "");

@@ -65,7 +65,9 @@ export function PartialRestoreRail({ row, token, onTokenChange }: Props) {
             {row.approvalText} The plan is applied with the cluster's saved token.
           </Note>
         ) : (
-          <OneOffTokenField dc={row} value={token} onChange={onTokenChange} purpose="this restore" />
+          countWrites(row.counts) > 0 && (
+            <OneOffTokenField dc={row} value={token} onChange={onTokenChange} purpose="this restore" />
+          )
         )}
         <ErrorNote
           title={apply.variables ? "Could not request approval." : "Could not start the restore."}

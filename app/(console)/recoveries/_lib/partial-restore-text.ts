@@ -271,7 +271,7 @@ function explainState(row: Row): string {
     case "undone":
       return "";
     case "undone-partial":
-      return "Someone else changed the others, or their state is unknown. See the list for details.";
+      return "Someone else changed the others, Consul rejected them, or their state is unknown. See the list for details.";
     default:
       return state satisfies never;
   }
