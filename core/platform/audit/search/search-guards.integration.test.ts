@@ -125,6 +125,8 @@ it("a user's name finds what her API token did, but not another user's token of 
 it.each<[AuditListInput, string[]]>([
   [{ q: "who downloaded production today?" }, ["today"]],
   [{ q: "grace downloaded production" }, ["grace"]],
+  [{ q: "who restored app today" }, ["today"]],
+  [{ q: "who restored flags today" }, ["flags today"]],
   [{ q: "who downloaded production?" }, []],
   [{ q: "denied", outcome: "ok" }, []],
   [{ q: "revealed signed in" }, []],

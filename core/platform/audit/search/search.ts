@@ -96,12 +96,18 @@ export async function findUnmatchedTerms(
   );
   if (low === null || high === null) return [];
   const terms = await resolveTypedTerms(store, { q }, names);
-  const unmatchedWords: string[] = [];
-  for (const term of terms) {
-    const isOpen = term === terms.at(-1) && parseSearchTerms(q).isOpen;
+  const isUnmatched = async (term: AuditSearchTerm, isOpen: boolean): Promise<boolean> => {
     const phrase = store.onDatabase.buildFullTextQuery([term], {}, isOpen);
     const matches = await store.onDatabase.findMatches(store.queryJson, phrase, { low, high }, "older", 1);
-    if (matches.length === 0) unmatchedWords.push(term.text.replace(/[?!.,]+$/, ""));
+    return matches.length === 0;
+  };
+  const unmatchedWords: string[] = [];
+  for (const term of terms) {
+    if (!(await isUnmatched(term, term === terms.at(-1) && parseSearchTerms(q).isOpen))) continue;
+    // In a phrase such as `flags today`, entries may have the first word.
+    const [first = "", ...rest] = term.text.split(" ");
+    const keepsFirst = rest.length > 0 && !(await isUnmatched({ text: first, keys: [] }, false));
+    unmatchedWords.push((keepsFirst ? rest.join(" ") : term.text).replace(/[?!.,]+$/, ""));
   }
   return unmatchedWords;
 }
