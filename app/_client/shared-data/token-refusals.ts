@@ -12,17 +12,17 @@ const useRefusedAtMs = (scopeKey: string | null) =>
  * A snapshot or a plan is refused after its form is gone. So the page that shows the refusal remembers it for the next
  * form.
  */
-export function useRememberTokenRefusal(dc: Scope, isRefused: boolean): void {
-  const [, setRefusedAtMs] = useRefusedAtMs(toScopeKey(dc));
-  const remember = useEffectEvent(() => setRefusedAtMs(Date.now()));
+export function useRememberTokenRefusal(dc: Scope, refusedAt: string | null): void {
+  const [latestMs, setLatestMs] = useRefusedAtMs(toScopeKey(dc));
+  const remember = useEffectEvent((atMs: number) => setLatestMs(Math.max(latestMs, atMs)));
   useEffect(() => {
-    if (isRefused) remember();
-  }, [isRefused]);
+    if (refusedAt !== null) remember(Date.parse(refusedAt));
+  }, [refusedAt]);
 }
 
 /**
  * Whether Consul refuses the cluster's saved token in the health check, which it also does if there is none, or whether
- * this browser has shown a refusal within a day.
+ * this browser has shown a refusal of the last day.
  */
 export function useIsTokenRefused(dc: Scope | null): boolean {
   const scopeKey = dc && toScopeKey(dc);

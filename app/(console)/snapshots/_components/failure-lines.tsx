@@ -9,7 +9,7 @@ import classes from "./take/take.module.css";
 
 /** The unchanged request and response, for copying into a ticket. */
 export function FailureLines({ row }: { row: SnapshotDetail }) {
-  useRememberTokenRefusal(row, row.failureCode === "consul_denied");
+  useRememberTokenRefusal(row, row.failureCode === "consul_denied" ? row.takenAt : null);
   const [method, ...rest] = (row.requestLine ?? "").split(" ");
   const status = row.responseStatus === null ? "" : String(row.responseStatus);
   const when = [`${formatUtcTimeOfDay(row.takenAt)} UTC`, row.requestId].filter(Boolean).join(", ");
